@@ -90,6 +90,10 @@
             <pomExclude>junit-*/pom.xml</pomExclude>
             <!-- The tests of spring-boot-4.0, with earlier versions of all. -->
             <pomExclude>spring-boot-3.5/pom.xml</pomExclude>
+            <!-- Class paths like those of mesh-istio, kubernetes and clients-3.1. -->
+            <pomExclude>mesh-osm/pom.xml</pomExclude>
+            <pomExclude>manifests/pom.xml</pomExclude>
+            <pomExclude>clients-3.0/pom.xml</pomExclude>
           </pomExcludes>
           <goals>
             <goal>test</goal>
@@ -280,6 +284,9 @@
                     <pomInclude>junit-*/pom.xml</pomInclude>
                     <pomInclude>clients-3.9/pom.xml</pomInclude>
                     <pomInclude>spring-boot-3.5/pom.xml</pomInclude>
+                    <pomInclude>mesh-osm/pom.xml</pomInclude>
+                    <pomInclude>manifests/pom.xml</pomInclude>
+                    <pomInclude>clients-3.0/pom.xml</pomInclude>
                   </pomIncludes>
                   <pomExcludes combine.self="override"/>
                   <properties>

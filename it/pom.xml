@@ -23,6 +23,8 @@
     <slipway.soak>false</slipway.soak>
     <!-- Whether tests on a cluster run with every metadata quorum instead of one. -->
     <slipway.repeats>false</slipway.repeats>
+    <cluster.groups>cluster</cluster.groups>
+    <mesh.groups>mesh</mesh.groups>
     <soak.seeds>50</soak.seeds>
     <!-- On a cluster, tests wait most of the time, so several run at once. With more than three,
          the probes of their clusters need most of the processor time. Classes that affect others
@@ -366,7 +368,7 @@
                   <!-- By default, the JDK keeps 20,480 TLS sessions, one for each forwarded connection. -->
                   <argLine>${surefire.argLine} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
                   <excludedGroups combine.self="override">mesh</excludedGroups>
-                  <groups>cluster</groups>
+                  <groups>${cluster.groups}</groups>
                   <properties>
                     <configurationParameters>${tests.at.once}</configurationParameters>
                   </properties>
@@ -429,7 +431,7 @@
                   <forkCount>1</forkCount>
                   <argLine>${surefire.argLine} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
                   <excludedGroups combine.self="override"/>
-                  <groups>mesh</groups>
+                  <groups>${mesh.groups}</groups>
                   <properties>
                     <configurationParameters>${tests.at.once}</configurationParameters>
                   </properties>

@@ -16,7 +16,7 @@ class BrokerCountsTest {
     new BrokerCounts(folder, MetadataMode.ZOOKEEPER, 1).run(List.of(2, 3));
   }
 
-  @Tag("thorough")
+  @Tag("repeat")
   @ParameterizedTest
   @EnumSource(names = {"ZOOKEEPER", "CONTROLLERS"})
   void keepsTopicsOfEveryClusterSizeAvailable(MetadataMode mode, @TempDir Path folder)

@@ -205,7 +205,7 @@ class DataFolderTest {
    * Tests the minimum of in-sync replicas after brokers were added. Kafka 4.1 and later store it in
    * the metadata, where it takes precedence over configuration files.
    */
-  @Tag("thorough")
+  @Tag("repeat")
   @Test
   void updatesMinInsyncReplicasAfterAddingBrokers() throws Exception {
     EmbeddedTarget target = EmbeddedTarget.create().dataIn(temp.resolve("minimum"));

@@ -137,7 +137,7 @@ class KraftTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("repeat")
   @ParameterizedTest
   @ValueSource(strings = {"3.9.2", "4.3.1"})
   void supportsStandardAuthorizer(String version) throws Exception {

@@ -89,7 +89,7 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("repeat")
   void removesDataOfEarlierRunWithKafka4() throws Exception {
     spec =
         cluster(name)
@@ -167,7 +167,7 @@ class ReuseTest {
    * the cluster can't detect an end of the run.
    */
   @Test
-  @Tag("thorough")
+  @Tag("repeat")
   void removesDataOfClientsLeftOpen() throws Exception {
     EmbeddedDeployment run = deploy(spec);
     String bootstrap = run.bootstrapServers();
@@ -245,7 +245,7 @@ class ReuseTest {
    * folder, possibly while the next one starts.
    */
   @Test
-  @Tag("thorough")
+  @Tag("repeat")
   void startsWhileOtherClustersEnd() throws Exception {
     deployAndDeleteConcurrently(2);
   }
@@ -415,7 +415,7 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("repeat")
   void replacesUnresponsiveCluster() throws Exception {
     Path folder;
     try (EmbeddedDeployment kafka = deploy(spec)) {

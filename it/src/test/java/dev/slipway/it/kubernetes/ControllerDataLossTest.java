@@ -112,6 +112,7 @@ class ControllerDataLossTest {
    */
   @ParameterizedTest
   @MethodSource("startOrders")
+  @Tag("repeat")
   void losesNoRecordWhenTwoControllersLoseData(List<Integer> nodes, List<Integer> order)
       throws Exception {
     try (Ledger ledger = Ledger.open(kafka)) {

@@ -112,6 +112,7 @@ class DiffClusterTest {
    * server, so all of them restart, too.
    */
   @Test
+  @Repeat
   void listsBrokerRestartsIfOnlyServerLosesData() {
     real.registerNamespace(ALONE);
     ClusterSpec before = cluster(ALONE).zookeeper(1).kafka(2).build();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Prometheus.
  */
 @Tag("cluster")
+@Tag("beside-mesh")
 class ExposedPortsClusterTest {
   private static final String NAME = "entrances";
   private static final String LOGIN = "jmx-login";

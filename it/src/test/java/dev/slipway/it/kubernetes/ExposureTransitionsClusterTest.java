@@ -91,6 +91,7 @@ class ExposureTransitionsClusterTest {
   }
 
   @Test
+  @Repeat
   void keepsBrokersReachableWithZooKeeper() throws Exception {
     deployInTurn(
         cluster("moving")

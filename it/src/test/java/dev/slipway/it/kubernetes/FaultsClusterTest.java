@@ -313,6 +313,7 @@ class FaultsClusterTest {
   }
 
   @Test
+  @Repeat
   void explainsMissingZooKeeperVolumes() {
     real.registerNamespace("fault-mixed");
     ClusterSpec spec =

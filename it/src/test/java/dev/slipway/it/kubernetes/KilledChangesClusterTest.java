@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * writes records.
  */
 @Tag("cluster")
+@Tag("beside-mesh")
 class KilledChangesClusterTest {
   private static final int SEEDS =
       Boolean.getBoolean("slipway.soak") ? 30 : Boolean.getBoolean("slipway.repeats") ? 3 : 1;

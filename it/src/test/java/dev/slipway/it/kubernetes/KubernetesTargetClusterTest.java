@@ -384,6 +384,7 @@ class KubernetesTargetClusterTest {
   }
 
   @Test
+  @Repeat
   void usesTwoNamespacesAndSharedZooKeeper() {
     real.registerNamespace("guide-zk");
     real.registerNamespace("guide-kafka");

@@ -42,6 +42,7 @@ class MoreBrokersClusterTest {
    * replicas have to be in sync, so such topics need a third replica.
    */
   @Test
+  @Repeat
   void keepsTopicsAvailableAfterAddingBroker() throws Exception {
     String name = real.registerNamespace("more");
     String topic = "application";

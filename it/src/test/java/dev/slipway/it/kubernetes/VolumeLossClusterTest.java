@@ -72,6 +72,7 @@ class VolumeLossClusterTest {
    * stops until one of them is exempt from the validation.
    */
   @Test
+  @Repeat
   void restoresMostZooKeeperServersFromOne() throws Exception {
     try (Ledger ledger = Ledger.open(kafka)) {
       ledger.awaitMore(50);

@@ -91,6 +91,7 @@ class WithoutVolumesClusterTest {
    * every topic.
    */
   @Test
+  @Repeat
   void keepsSingleControllerRunningAndRefusesDataLoss() throws Exception {
     String name = real.registerNamespace("one-who-knows");
     KubernetesTarget target = real.target();

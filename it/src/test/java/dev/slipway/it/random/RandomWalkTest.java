@@ -54,7 +54,7 @@ class RandomWalkTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("repeat")
   void returnsPlanOrProblemsWithMoreSeeds() throws IOException {
     runWalks(100_000, SEED + 1_000_000);
   }

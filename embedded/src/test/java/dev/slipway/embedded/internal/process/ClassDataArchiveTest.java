@@ -203,6 +203,7 @@ class ClassDataArchiveTest {
   }
 
   @Test
+  @Tag("repeat")
   void ignoresPartialArchiveOfKilledJvm() throws Exception {
     Files.delete(file);
     try (OtherJvm creator = OtherJvm.running(PrepareArchive.class, cache)) {
