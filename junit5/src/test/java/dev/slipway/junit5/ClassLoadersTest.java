@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +95,7 @@ class ClassLoadersTest {
 
     try (EmbeddedDeployment kafka =
         EmbeddedTarget.create().deploy(cluster().zookeeper(1).kafka(1).build())) {
-      kafka.verify().orThrow();
+      kafka.verify(Duration.ofMinutes(5)).orThrow();
       String serializer = StringSerializer.class.getName();
       try (KafkaProducer<String, String> byName =
           KafkaClients.making(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.Deployment;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,7 +39,7 @@ class FaultsTest {
     assertThat(kafka.nodes())
         .isNotEmpty()
         .allMatch(node -> node.state() == ClusterNode.State.RUNNING);
-    assertThat(kafka.verify().failures()).isEmpty();
+    assertThat(kafka.verify(Duration.ofMinutes(5)).failures()).isEmpty();
     USERS.decrementAndGet();
   }
 

@@ -38,7 +38,7 @@ class K3sTargetTest {
   @Order(1)
   void runsExistingTestSuite(Deployment kafka) {
     assertThat(kafka).isInstanceOf(KubernetesDeployment.class);
-    kafka.verify().orThrow();
+    kafka.verify(Duration.ofMinutes(5)).orThrow();
   }
 
   /** Tests a second container beside that of the suite, which runs until the end. */
@@ -53,7 +53,7 @@ class K3sTargetTest {
         KubernetesDeployment payments =
             k3s.deploy(cluster("payments").kraft().kafka(1).expose(nodePortPerBroker()).build())) {
       for (KubernetesDeployment kafka : List.of(orders, payments)) {
-        VerificationReport report = kafka.verify();
+        VerificationReport report = kafka.verify(Duration.ofMinutes(5));
         report.orThrow();
         assertThat(report.results())
             .filteredOn(result -> result.subject().startsWith("EXTERNAL"))

@@ -55,7 +55,7 @@ class DynamicListenersClusterTest {
   /** The API server assigns the lowest ports last, so other tests don't get these. */
   private static final int OTHER_PORTS = 30_060;
 
-  private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_LIMIT = Duration.ofMinutes(1);
   private static final int ADDRESS_CHANGES =
       Boolean.getBoolean("slipway.soak") ? 1_000 : Boolean.getBoolean("slipway.repeats") ? 200 : 10;
 

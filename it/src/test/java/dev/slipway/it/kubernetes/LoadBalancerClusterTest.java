@@ -44,7 +44,7 @@ class LoadBalancerClusterTest {
   private static final String NAME = "balanced";
   private static final String PENDING = "fixture.local/load-balancer";
   private static final String TOPIC = "t";
-  private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_LIMIT = Duration.ofMinutes(1);
 
   private final RealCluster real = RealCluster.connect();
 

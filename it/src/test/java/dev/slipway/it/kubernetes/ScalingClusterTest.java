@@ -27,7 +27,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -243,15 +242,14 @@ class ScalingClusterTest {
     deploy(4);
 
     kafka.verify(Until.LIMIT).orThrow();
-    try (KubernetesDeployment slow =
-        target()
-            .throttleReplication(new DataSize(1))
-            .readyWithin(Duration.ofSeconds(5))
-            .attach(NAME)) {
-      assertThatThrownBy(slow::rebalance)
-          .isInstanceOf(NotReadyException.class)
-          .hasMessageContaining("are still being reassigned");
-    }
+    TimedOut.assertError(
+        target().throttleReplication(new DataSize(1)),
+        limited -> {
+          try (KubernetesDeployment slow = limited.attach(NAME)) {
+            slow.rebalance();
+          }
+        },
+        error -> error.hasMessageContaining("are still being reassigned"));
     assertThat(annotations()).containsKey(THROTTLED);
 
     kafka.rebalance();

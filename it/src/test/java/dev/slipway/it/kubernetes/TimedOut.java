@@ -24,9 +24,17 @@ final class TimedOut {
       KubernetesTarget target,
       ClusterSpec spec,
       Consumer<AbstractThrowableAssert<?, ?>> expectation) {
+    assertError(target, limited -> limited.deploy(spec).close(), expectation);
+  }
+
+  /** Runs an operation with a doubling time limit until the error is as expected. */
+  static void assertError(
+      KubernetesTarget target,
+      Consumer<KubernetesTarget> operation,
+      Consumer<AbstractThrowableAssert<?, ?>> expectation) {
     for (Duration limit = FIRST_LIMIT; ; limit = limit.multipliedBy(2)) {
       KubernetesTarget limited = target.readyWithin(limit);
-      AbstractThrowableAssert<?, ?> error = assertThatThrownBy(() -> limited.deploy(spec).close());
+      AbstractThrowableAssert<?, ?> error = assertThatThrownBy(() -> operation.accept(limited));
       try {
         expectation.accept(error.isInstanceOf(NotReadyException.class));
         return;
