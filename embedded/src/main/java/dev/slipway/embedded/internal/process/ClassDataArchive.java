@@ -180,19 +180,21 @@ public final class ClassDataArchive {
    * day.
    */
   public void makeInBackground() {
-    makeInBackground(DELAY);
+    makeInBackground(DELAY, /* niceness= */ 19);
   }
 
   /**
    * Creates the archive as {@link #makeInBackground()} does.
    *
    * @param delay the time after which the work begins if this JVM has not ended before
+   * @param niceness the priority of the process, from 0 to 19. With 19, it makes almost no progress
+   *     while other programs use all processors
    */
-  void makeInBackground(Duration delay) {
+  void makeInBackground(Duration delay, int niceness) {
     if (!isPossible() || isThere() || hasFailedLately() || !BEGUN_HERE.add(folder.resolve(name))) {
       return;
     }
-    List<String> command = new ArrayList<>(List.of("nice", "-n", "19"));
+    List<String> command = new ArrayList<>(List.of("nice", "-n", Integer.toString(niceness)));
     command.addAll(dump(delay.toString()));
     try {
       Files.createDirectories(folder);

@@ -18,7 +18,7 @@ final class ArchiveProgram {
             ArchiveProgram.class.getClassLoader(),
             KafkaSpec.DEFAULT_VERSION,
             Optional.of(Path.of(args[0])));
-    ClassDataArchive.of(bundle).makeInBackground(Duration.parse(args[1]));
+    ClassDataArchive.of(bundle).makeInBackground(Duration.parse(args[1]), /* niceness= */ 0);
     System.out.println("launched");
     new CountDownLatch(1).await();
   }

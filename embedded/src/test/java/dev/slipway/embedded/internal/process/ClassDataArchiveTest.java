@@ -224,8 +224,8 @@ class ClassDataArchiveTest {
   void createsArchiveInBackground() throws Exception {
     Files.delete(file);
 
-    archive.makeInBackground(Duration.ZERO);
-    archive.makeInBackground(Duration.ZERO);
+    archive.makeInBackground(Duration.ZERO, /* niceness= */ 0);
+    archive.makeInBackground(Duration.ZERO, /* niceness= */ 0);
 
     Until.met(() -> !archive.jvmOptions().isEmpty());
   }
