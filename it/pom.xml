@@ -544,8 +544,8 @@
                   <goal>build-classpath</goal>
                 </goals>
                 <configuration>
-                  <!-- The class path of projects that use slipway-dsl, slipway-embedded and a client. -->
-                  <includeArtifactIds>slipway-core,slipway-dsl,slipway-embedded,slipway-kafka-server-3.9,slipway-kafka-server-4.3,jackson-core,jackson-annotations,jackson-databind,jackson-datatype-jdk8,jspecify,kafka-clients,slf4j-api</includeArtifactIds>
+                  <!-- The class path of projects that use slipway-dsl, slipway-embedded, slipway-tls and a client. -->
+                  <includeArtifactIds>slipway-core,slipway-dsl,slipway-embedded,slipway-tls,slipway-verify,bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on,slipway-kafka-server-3.9,slipway-kafka-server-4.3,jackson-core,jackson-annotations,jackson-databind,jackson-datatype-jdk8,jspecify,kafka-clients,slf4j-api</includeArtifactIds>
                   <outputProperty>bench.slipway</outputProperty>
                 </configuration>
               </execution>

@@ -2,6 +2,7 @@ package bench;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,10 @@ final class Start {
   interface Cluster {
     String bootstrap();
 
+    default Map<String, Object> clientSettings() {
+      return Map.of("bootstrap.servers", bootstrap());
+    }
+
     void close() throws Exception;
   }
 
@@ -38,7 +43,7 @@ final class Start {
       long asked = System.nanoTime();
       Cluster cluster = start.call();
       print("ready " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked));
-      first(cluster.bootstrap());
+      first(cluster.clientSettings());
       long begin = System.nanoTime();
       close(cluster);
       print("closed " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
@@ -49,8 +54,14 @@ final class Start {
     Runtime.getRuntime().halt(code);
   }
 
-  private static void first(String bootstrap) throws Exception {
-    try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+  private static Map<String, Object> with(Map<String, Object> client, Map<String, Object> more) {
+    Map<String, Object> all = new HashMap<>(client);
+    all.putAll(more);
+    return all;
+  }
+
+  private static void first(Map<String, Object> client) throws Exception {
+    try (Admin admin = Admin.create(client)) {
       admin
           .createTopics(List.of(new NewTopic("first", Optional.of(1), Optional.of((short) 3))))
           .all()
@@ -58,18 +69,12 @@ final class Start {
     }
     try (KafkaProducer<String, String> producer =
             new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrap, "acks", "all"),
+                with(client, Map.of("acks", "all")),
                 new StringSerializer(),
                 new StringSerializer());
         KafkaConsumer<String, String> consumer =
             new KafkaConsumer<>(
-                Map.of(
-                    "bootstrap.servers",
-                    bootstrap,
-                    "group.id",
-                    "first",
-                    "auto.offset.reset",
-                    "earliest"),
+                with(client, Map.of("group.id", "first", "auto.offset.reset", "earliest")),
                 new StringDeserializer(),
                 new StringDeserializer())) {
       producer.send(new ProducerRecord<>("first", "hello")).get();

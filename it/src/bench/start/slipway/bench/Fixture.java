@@ -2,10 +2,12 @@ package bench;
 
 import static dev.slipway.dsl.Slipway.cluster;
 
+import dev.slipway.dsl.Sentence;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Starts three brokers of Slipway, and three ZooKeeper servers unless it uses KRaft. */
 final class Fixture {
@@ -15,7 +17,7 @@ final class Fixture {
    * Starts the cluster.
    *
    * @param args the cache folder and any of the options {@code process-per-node}, {@code
-   *     without-archive}, {@code reused}, {@code kraft} and {@code kafka-4.3}
+   *     without-archive}, {@code reused}, {@code secured}, {@code kraft} and {@code kafka-4.3}
    */
   public static void main(String[] args) {
     List<String> options = List.of(args);
@@ -32,9 +34,17 @@ final class Fixture {
             target = target.reused();
           }
           boolean four = options.contains("kafka-4.3");
-          EmbeddedDeployment kafka =
+          Sentence nodes =
               (four || options.contains("kraft") ? cluster().kraft() : cluster().zookeeper(3))
-                  .kafka(brokers -> brokers.brokers(3).version(four ? "4.3.1" : "3.9.2"))
+                  .kafka(brokers -> brokers.brokers(3).version(four ? "4.3.1" : "3.9.2"));
+          EmbeddedDeployment kafka =
+              (options.contains("secured")
+                      ? nodes.secured(
+                          security ->
+                              security.user(
+                                  "app",
+                                  user -> user.produce("first").consume("first").group("first")))
+                      : nodes)
                   .deployTo(target);
           if (System.getProperty("bench.phases") != null) {
             System.err.println(kafka.phases());
@@ -43,6 +53,13 @@ final class Fixture {
             @Override
             public String bootstrap() {
               return kafka.bootstrapServers();
+            }
+
+            @Override
+            public Map<String, Object> clientSettings() {
+              return options.contains("secured")
+                  ? kafka.clientSettings("app")
+                  : kafka.clientSettings();
             }
 
             @Override

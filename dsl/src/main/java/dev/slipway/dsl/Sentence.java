@@ -43,8 +43,9 @@ public interface Sentence {
   Sentence listener(Consumer<? super ListenerSpec.Builder> described);
 
   /**
-   * Allows clients with these service accounts to produce and consume inside a mesh. If
-   * unspecified, no client may. Further calls add more accounts.
+   * Allows clients with these service accounts to produce and consume inside a mesh, and by their
+   * tokens in a secured cluster with Kafka 4.1 or later. If unspecified, no client may. Further
+   * calls add more accounts.
    */
   Sentence allow(ServiceAccount... clients);
 

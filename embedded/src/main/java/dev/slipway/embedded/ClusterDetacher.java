@@ -81,7 +81,7 @@ record ClusterDetacher(ReusedClusterRegistry place, Duration patience, ProcessDe
                 cluster.folder().toString(),
                 paths(own.runtime().run().hostLocks().stream()),
                 new DataFolder(cluster.folder()).topics().toString(),
-                cluster.bootstrapServers(),
+                EmbeddedDeployment.adminBootstrap(plan),
                 plan.quorum().zookeeperConnect().orElse(""),
                 Integer.toString(plan.brokers().size())));
     terms.addAll(

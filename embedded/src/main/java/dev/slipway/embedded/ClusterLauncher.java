@@ -7,6 +7,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
@@ -50,8 +51,9 @@ final class ClusterLauncher {
 
   LaunchResult run() {
     if (spec.security().isPresent() && !options.ignored().contains(Feature.SECURITY)) {
-      // Fails before anything is started if the artifact is missing.
+      // Fails before anything is started if an artifact is missing.
       CertificateAuthority.Factory.load();
+      ClusterAdmin.Factory.load();
     }
     ClassLoader loader = ClusterLauncher.class.getClassLoader();
     EmbeddedPlanner blueprint =
@@ -170,6 +172,9 @@ final class ClusterLauncher {
       if (!folder.isTemporary()) {
         writing(files, files::replicated);
       }
+      EmbeddedSecurity.of(plan)
+          .ifPresent(
+              security -> phases.timed("set users", () -> security.ensureUsers(limit.left())));
       LOG.info("Started {}: {}", plan.name(), phases);
       return new LaunchResult(deployment, runtime, chosen);
     } catch (RuntimeException e) {

@@ -6,16 +6,21 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
+import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.security.ClientLogin;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +57,7 @@ public final class EmbeddedDeployment implements Deployment {
   private @Nullable ClusterPlan plan;
   private @Nullable Verifier verifier;
   private boolean closed;
+  private final Object renewal = new Object();
 
   EmbeddedDeployment(
       ClusterPlan plan,
@@ -90,7 +96,7 @@ public final class EmbeddedDeployment implements Deployment {
   }
 
   private static Map<String, String> client(ClusterPlan plan) {
-    ListenerPlan first = plan.listeners().get(0);
+    ListenerPlan first = ClientLogin.ofAdmin(plan, plan.listeners()).listener();
     Map<String, String> settings = new TreeMap<>(first.security().clientSettings());
     settings.put(BOOTSTRAP, bootstrap(plan, first));
     return settings;
@@ -107,8 +113,8 @@ public final class EmbeddedDeployment implements Deployment {
   }
 
   /**
-   * Returns the addresses of the brokers on the listener CLIENT. Every listener can be reached from
-   * this machine.
+   * Returns the addresses of the brokers on the listener CLIENT, unless Slipway can't authenticate
+   * there. Every listener can be reached from this machine.
    */
   @Override
   public String bootstrapServers() {
@@ -122,7 +128,61 @@ public final class EmbeddedDeployment implements Deployment {
 
   @Override
   public Map<String, Object> clientSettings() {
-    return new TreeMap<>(client);
+    // The plan of a reused cluster is made only if credentials are needed.
+    return "PLAINTEXT".equals(client.get("security.protocol"))
+        ? new TreeMap<>(client)
+        : settings(ClientLogin.ofAdmin(plan(), plan().listeners()));
+  }
+
+  @Override
+  public Map<String, Object> clientSettings(String listener) {
+    return ClientLogin.isUser(plan(), listener)
+        ? clientSettingsAs(listener)
+        : settings(new ClientLogin(MutualTls.ADMIN, plan().listener(listener)));
+  }
+
+  @Override
+  public Map<String, Object> clientSettingsAs(String user) {
+    return settings(ClientLogin.of(plan(), user, plan().listeners()));
+  }
+
+  @Override
+  public Map<String, Object> clientSettingsAs(String user, String listener) {
+    return settings(ClientLogin.of(plan(), user, List.of(plan().listener(listener))));
+  }
+
+  private Map<String, Object> settings(ClientLogin login) {
+    Map<String, Object> settings =
+        new TreeMap<>(
+            EmbeddedSecurity.of(plan())
+                .map(security -> security.clientSettings(login))
+                .orElseGet(login.listener().security()::clientSettings));
+    settings.put(BOOTSTRAP, bootstrap(plan(), login.listener()));
+    return settings;
+  }
+
+  @Override
+  public ListenerPlan bootstrapListener() {
+    return ClientLogin.ofAdmin(plan(), plan().listeners()).listener();
+  }
+
+  @Override
+  public Map<String, BigInteger> renewCertificates() {
+    synchronized (renewal) {
+      return EmbeddedSecurity.of(plan())
+          .map(EmbeddedSecurity::renewCertificates)
+          .orElseGet(Deployment.super::renewCertificates);
+    }
+  }
+
+  /**
+   * Returns the addresses for the requests of child JVMs, which have a certificate if the cluster
+   * is secured.
+   */
+  static String adminBootstrap(ClusterPlan plan) {
+    return bootstrap(
+        plan,
+        SecurityPlan.of(plan).isPresent() ? plan.interBrokerListener() : plan.listeners().get(0));
   }
 
   /** Returns the settings of a client of the first listener. */
@@ -352,13 +412,20 @@ public final class EmbeddedDeployment implements Deployment {
     }
 
     @Override
+    public Optional<SecuredAccess> secured() {
+      return EmbeddedSecurity.of(plan()).map(SecuredAccess.class::cast);
+    }
+
+    @Override
     public List<Door> doors() {
       return plan().listeners().stream()
           .map(
               listener ->
                   new Door(
                       listener.kafkaName(),
-                      listener.security(),
+                      secured()
+                          .map(secured -> secured.as(MutualTls.ADMIN, listener))
+                          .orElseGet(listener::security),
                       plan().brokers().stream()
                           .map(broker -> advertised(broker, listener))
                           .toList()))

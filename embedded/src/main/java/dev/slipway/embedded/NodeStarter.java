@@ -2,7 +2,6 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.ServerPlan;
@@ -145,7 +144,7 @@ final class NodeStarter {
             .orElseThrow()
             .host()
             .process();
-    String bootstrap = EmbeddedDeployment.bootstrap(plan, plan.listeners().get(0));
+    String bootstrap = EmbeddedDeployment.adminBootstrap(plan);
     int brokers = plan.brokers().size();
     CompletableFuture<@Nullable Void> settled =
         process.awaitBrokers(bootstrap, brokers, limit.left());
@@ -160,13 +159,7 @@ final class NodeStarter {
     if (isKept && !plan.voters().isEmpty()) {
       settled = settled.thenCompose(nothing -> process.upgradeFeatures(bootstrap, limit.left()));
     }
-    if (plan.listeners().get(0).security() instanceof MutualTls tls) {
-      settled =
-          settled
-              .thenCompose(
-                  nothing -> process.setAcls(bootstrap, SecurityFiles.acls(tls), limit.left()))
-              .thenCompose(offset -> forAllBrokers(host -> host.awaitOffset(offset, limit.left())));
-    }
+
     if (dynamicSetting.isPresent()) {
       settled =
           settled.thenCompose(

@@ -1,87 +1,134 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
-import dev.slipway.core.target.CertificateAuthority;
-import dev.slipway.embedded.internal.process.ProtocolLine;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.security.CredentialIssuer;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.embedded.internal.folder.DiskSpace;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The files of a secured cluster: certificates of its nodes and users, and the permissions of the
- * users. Certificates are issued again at each start, by a certificate authority whose key isn't
- * stored.
- */
-record SecurityFiles(MutualTls tls, SecuritySpec security) {
+/** The files with the credentials of a secured cluster. All are issued again at each start. */
+record SecurityFiles(SecurityPlan plan) {
   private static final String ADMIN_SETTINGS = "admin.properties";
-  private static final List<String> HOSTS = List.of("127.0.0.1", "localhost");
+  private static final String PRINCIPALS = "principals";
+  private static final String TEMPORARY = ".tmp";
 
   /**
    * Writes the files of a cluster, if it is secured.
    *
    * @param root the folder of the cluster, which may have the files of an earlier one
    */
-  static void write(ClusterPlan plan, Path root) throws IOException {
+  static void write(ClusterPlan cluster, Path root) throws IOException {
     // Child JVMs use TLS if this file exists.
     Files.deleteIfExists(root.resolve("tls").resolve(ADMIN_SETTINGS));
-    if (plan.listeners().get(0).security() instanceof MutualTls tls) {
-      new SecurityFiles(tls, plan.spec().security().orElseThrow()).write(plan.name());
+    Optional<SecurityPlan> plan = SecurityPlan.of(cluster);
+    if (plan.isPresent()) {
+      new SecurityFiles(plan.get()).create();
     }
   }
 
-  /** Returns the file with the permissions, in the format that child JVMs read. */
-  static Path acls(MutualTls tls) {
-    return Path.of(tls.folder(), "acls");
-  }
-
-  private void write(String cluster) throws IOException {
-    Path folder = Path.of(tls.folder());
-    Files.createDirectories(folder);
+  private void create() throws IOException {
+    Path folder = Files.createDirectories(folder());
     if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
     }
-    CertificateAuthority authority = CertificateAuthority.Factory.load().create(cluster);
-    Files.writeString(Path.of(tls.authority()), authority.certificate());
-    issue(authority, MutualTls.NODES, HOSTS);
-    issue(authority, MutualTls.ADMIN, List.of());
-    for (UserSpec user : security.users()) {
-      issue(authority, user.name(), List.of());
+    Set<String> principals = new TreeSet<>(principals());
+    principals.addAll(plan.principals());
+    storePrincipals(principals);
+    for (String file : read().files().keySet()) {
+      if (!file.equals(PRINCIPALS)) {
+        Files.delete(folder.resolve(file));
+      }
+    }
+    store(issue(Credentials.NONE));
+    if (plan.accepts(Authentication.SERVICE_ACCOUNT_TOKEN)) {
+      store(TokenIssuer.issue(plan));
     }
     Properties admin = new Properties();
-    admin.putAll(tls.clientSettings());
+    admin.putAll(plan.cluster().interBrokerListener().security().clientSettings());
     try (Writer file = Files.newBufferedWriter(folder.resolve(ADMIN_SETTINGS))) {
       admin.store(file, null);
     }
-    Files.write(acls(tls), permissions());
   }
 
-  private void issue(CertificateAuthority authority, String name, List<String> hosts)
-      throws IOException {
-    Files.writeString(Path.of(tls.certificate(name)), authority.issue(name, hosts));
+  /** Returns the credentials with new certificates for listeners and users. */
+  Credentials issue(Credentials existing) {
+    return new CredentialIssuer(plan, existing, Instant.MAX)
+        .run(
+            listener ->
+                Stream.concat(
+                        plan.spec().listener(listener.name()).hosts().stream(),
+                        plan.cluster().brokers().stream()
+                            .flatMap(
+                                broker ->
+                                    broker
+                                        .listener(listener.kafkaName())
+                                        .advertised()
+                                        .hostWhenKnown()
+                                        .stream()))
+                    .collect(Collectors.toSet()),
+            listener -> Optional.empty());
   }
 
-  private List<String> permissions() {
-    List<String> lines = new ArrayList<>();
-    security.users().forEach(user -> lines.add(ProtocolLine.of(user.name())));
-    for (AclPlan entry : AclPlan.of(security)) {
-      lines.add(
-          ProtocolLine.of(
-              entry.user(),
-              entry.resource(),
-              entry.name(),
-              entry.isPrefix() ? "PREFIXED" : "LITERAL",
-              entry.operation()));
+  /** Returns the principals that a specification has had, and whose ACLs may still exist. */
+  Set<String> principals() {
+    return read().find(PRINCIPALS).orElse("").lines().collect(Collectors.toSet());
+  }
+
+  void storePrincipals(Set<String> principals) {
+    store(new Credentials(Map.of(PRINCIPALS, String.join("\n", principals))));
+  }
+
+  Credentials read() {
+    Map<String, String> texts = new HashMap<>();
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(
+            folder(), "{*.pem,*.crt,*.password,*.token,*.json," + PRINCIPALS + "}")) {
+      for (Path file : files) {
+        texts.put(file.getFileName().toString(), Files.readString(file));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          folder() + ": can't be read (expected: the folder of a running cluster)", e);
     }
-    return lines;
+    return new Credentials(texts);
+  }
+
+  /** Replaces the files that differ, each in one step, since brokers and clients may read them. */
+  void store(Credentials credentials) {
+    Map<String, String> changed = new HashMap<>(credentials.files());
+    changed.entrySet().removeAll(read().files().entrySet());
+    try {
+      for (Map.Entry<String, String> file : changed.entrySet()) {
+        Files.move(
+            Files.writeString(Files.createTempFile(folder(), "new", TEMPORARY), file.getValue()),
+            folder().resolve(file.getKey()),
+            StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(folder() + ": " + DiskSpace.explain(e, folder()), e);
+    }
+  }
+
+  private Path folder() {
+    return Path.of(plan.folder());
   }
 }

@@ -41,7 +41,7 @@ class DocumentedMethodsTest {
         Arguments.of(ResourcesSpec.Builder.class, SPECIFICATION, "## Servers"),
         Arguments.of(PlacementSpec.Builder.class, SPECIFICATION, "### Placement"),
         Arguments.of(PodSpec.Builder.class, SPECIFICATION, "### Pods"),
-        Arguments.of(UserSpec.Builder.class, "security.md", "## Secured embedded clusters"));
+        Arguments.of(UserSpec.Builder.class, "security.md", "## Users and permissions"));
   }
 
   @ParameterizedTest

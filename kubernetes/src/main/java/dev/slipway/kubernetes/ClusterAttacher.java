@@ -27,6 +27,11 @@ final class ClusterAttacher {
   }
 
   KubernetesDeployment of(String name, String namespace) {
+    return new KubernetesDeployment(session, reaching(plan(name, namespace)));
+  }
+
+  /** Reads the plan that was deployed last. */
+  ClusterPlan plan(String name, String namespace) {
     SecretSource secrets = new ClusterSecrets(session.client());
     ConfigMap owner =
         session.client().configMaps().inNamespace(namespace).withName(OwnerObject.name(name)).get();
@@ -34,10 +39,8 @@ final class ClusterAttacher {
         Optional.ofNullable(owner)
             .flatMap(found -> OwnerObject.spec(found, session.providers().json(), secrets))
             .orElseThrow(() -> missing(name, namespace));
-    ClusterPlan plan =
-        DeployedPlan.of(
-            owner, spec, session.providers(), secrets, new FactsReader(session)::readDeployed);
-    return new KubernetesDeployment(session, reaching(plan));
+    return DeployedPlan.of(
+        owner, spec, session.providers(), secrets, new FactsReader(session)::readDeployed);
   }
 
   /**

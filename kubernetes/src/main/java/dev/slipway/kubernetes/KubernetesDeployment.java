@@ -6,12 +6,13 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.security.ClientLogin;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.kubernetes.advice.Diagnosis;
@@ -22,15 +23,21 @@ import dev.slipway.kubernetes.internal.engine.AddressFollower;
 import dev.slipway.kubernetes.internal.engine.Deletion;
 import dev.slipway.kubernetes.internal.node.ServerPod;
 import dev.slipway.kubernetes.internal.replica.Rebalancing;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,20 +72,87 @@ public final class KubernetesDeployment implements Deployment {
    */
   @Override
   public String bootstrapServers() {
-    return joined(access.endpoint(bootstrapListener()));
+    return joined(access.addresses(bootstrapListener()));
   }
 
   /**
    * Returns the first listener that is reachable from outside the Kubernetes cluster. If there is
-   * none, returns the first one that is exposed by port forwarding, or else CLIENT.
+   * none, returns the first one that is exposed by port forwarding, or else CLIENT. Listeners at
+   * which Slipway can't authenticate are skipped.
    */
   @Override
   public ListenerPlan bootstrapListener() {
-    List<ListenerPlan> listeners = plan().listeners();
-    return Stream.<Predicate<ListenerPlan>>of(ListenerPlan::opensOutside, ListenerPlan::forwarded)
-        .flatMap(way -> listeners.stream().filter(way))
-        .findFirst()
-        .orElseGet(() -> listeners.get(0));
+    return ClientLogin.ofAdmin(plan(), preferredListeners()).listener();
+  }
+
+  private List<ListenerPlan> preferredListeners() {
+    return Stream.<Predicate<ListenerPlan>>of(
+            ListenerPlan::opensOutside, ListenerPlan::forwarded, any -> true)
+        .flatMap(way -> plan().listeners().stream().filter(way))
+        .toList();
+  }
+
+  @Override
+  public Map<String, Object> clientSettings() {
+    return settings(ClientLogin.ofAdmin(plan(), preferredListeners()), bootstrapServers());
+  }
+
+  @Override
+  public Map<String, Object> clientSettings(String listener) {
+    return ClientLogin.isUser(plan(), listener)
+        ? clientSettingsAs(listener)
+        : settings(
+            new ClientLogin(MutualTls.ADMIN, plan().listener(listener)),
+            bootstrapServers(listener));
+  }
+
+  /**
+   * {@inheritDoc} The settings contain the credentials from the user's Secret. For a ServiceAccount
+   * they contain a token that is valid for a day, which needs {@code create} on {@code
+   * serviceaccounts/token}.
+   */
+  @Override
+  public Map<String, Object> clientSettingsAs(String user) {
+    ClientLogin login = ClientLogin.of(plan(), user, preferredListeners());
+    return settings(login, joined(access.addresses(login.listener())));
+  }
+
+  @Override
+  public Map<String, Object> clientSettingsAs(String user, String listener) {
+    return settings(
+        ClientLogin.of(plan(), user, List.of(plan().listener(listener))),
+        bootstrapServers(listener));
+  }
+
+  private Map<String, Object> settings(ClientLogin login, String bootstrapServers) {
+    Map<String, Object> settings =
+        new TreeMap<>(access.as(login.user(), login.listener()).clientSettings());
+    settings.put("bootstrap.servers", bootstrapServers);
+    return settings;
+  }
+
+  /**
+   * {@inheritDoc} It applies to the specification that was deployed last.
+   *
+   * @throws ApplyException if a given certificate is invalid, or another deployment is changing the
+   *     cluster
+   */
+  @Override
+  public Map<String, BigInteger> renewCertificates() {
+    String purpose = "a renewal of certificates";
+    ProgressTracker tracker = session.begin();
+    try (ClusterLease lease = session.lease(plan(), purpose)) {
+      lease.takeInTurn(tracker);
+      lease.requireHeld(List.of(purpose));
+      ClusterPlan deployed =
+          new ClusterAttacher(session)
+              .plan(plan().name(), PodNames.namespace(plan(), NodeRole.BROKER));
+      try (KubernetesAccess current = new KubernetesAccess(session, deployed)) {
+        return SecurityUpdater.of(session.client(), deployed, tracker)
+            .map(security -> security.renew(current))
+            .orElseGet(Deployment.super::renewCertificates);
+      }
+    }
   }
 
   /**
@@ -91,15 +165,15 @@ public final class KubernetesDeployment implements Deployment {
   public String bootstrapServers(String listener) {
     ListenerPlan requested = plan().listener(listener);
     if (requested.opensOutside() || requested.forwarded()) {
-      return joined(access.endpoint(requested));
+      return joined(access.addresses(requested));
     }
     return plan().brokers().stream()
         .map(broker -> broker.listener(requested.kafkaName()).advertised().toString())
         .collect(Collectors.joining(","));
   }
 
-  private static String joined(Door door) {
-    return door.brokers().stream().map(Endpoint::toString).collect(Collectors.joining(","));
+  private static String joined(List<Endpoint> brokers) {
+    return brokers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
   }
 
   /**
@@ -107,9 +181,9 @@ public final class KubernetesDeployment implements Deployment {
    * advertised Kubernetes node gets another address, the brokers are reconfigured without a
    * restart, as soon as the new address leads to them. Without this method, the next {@linkplain
    * KubernetesTarget#deploy deployment} does so, and {@link #verify()} reports the difference until
-   * then. The same holds for clusters in KRaft mode, whose brokers take other addresses only when
-   * they start. Nothing but addresses is changed. Needs {@code watch} on {@code services}, and on
-   * {@code nodes} if their addresses are advertised.
+   * then. The same holds for secured clusters and those in KRaft mode, whose brokers take other
+   * addresses only when they start. Nothing but addresses is changed. Needs {@code watch} on {@code
+   * services}, and on {@code nodes} if their addresses are advertised.
    *
    * @return this deployment
    */

@@ -111,11 +111,6 @@ final class KafkaBroker implements HostedServer {
           public boolean ofTopic(String name) {
             return cache.contains(name);
           }
-
-          @Override
-          public long offset() {
-            throw new IllegalStateException("a broker with ZooKeeper has no offsets of metadata");
-          }
         });
   }
 

@@ -41,17 +41,6 @@ final class KraftBrokerAccess implements MetadataWait.BrokerMetadata {
     return cached("contains", String.class, name);
   }
 
-  @Override
-  public long offset() {
-    try {
-      Object cache = BrokerServer.class.getMethod("metadataCache").invoke(broker);
-      Object image = cache.getClass().getMethod("currentImage").invoke(cache);
-      return (long) image.getClass().getMethod("offset").invoke(image);
-    } catch (ReflectiveOperationException e) {
-      throw moved(e);
-    }
-  }
-
   private <T> boolean cached(String method, Class<T> type, T about) {
     try {
       Object cache = BrokerServer.class.getMethod("metadataCache").invoke(broker);

@@ -43,6 +43,10 @@ final class KraftNode implements HostedServer {
   @Override
   public void run(Runnable started) throws Exception {
     Properties settings = Utils.loadProps(config.toString());
+    // Kafka reads the keys for tokens only from URLs that this property lists.
+    Optional.ofNullable(settings.getProperty("sasl.oauthbearer.jwks.endpoint.url"))
+        .ifPresent(
+            url -> System.setProperty("org.apache.kafka.sasl.oauthbearer.allowed.urls", url));
     format(settings);
     KafkaRaftServer running = new KafkaRaftServer(KafkaConfig.fromProps(settings), Time.SYSTEM);
     server = running;

@@ -24,9 +24,6 @@ final class MetadataWait {
     boolean ofBroker(int id);
 
     boolean ofTopic(String name);
-
-    /** Returns the offset of the last change that the broker has applied. */
-    long offset();
   }
 
   /**
@@ -40,15 +37,6 @@ final class MetadataWait {
       throw new TimeoutException(
           "does not have the metadata of %d brokers and the topics %s within %s"
               .formatted(brokers, topics, timeout));
-    }
-  }
-
-  /** Waits until the broker has applied the change with this offset. */
-  void awaitOffset(long offset, Duration timeout) throws InterruptedException, TimeoutException {
-    if (!Deadline.in(timeout).await(CHECK_INTERVAL, () -> reported.offset() >= offset)) {
-      throw new TimeoutException(
-          "has applied the metadata up to offset %d within %s (expected: %d)"
-              .formatted(reported.offset(), timeout, offset));
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.slipway.node;
 
-import dev.slipway.node.internal.admin.AclSynchronizer;
 import dev.slipway.node.internal.admin.AdminCommands;
 import dev.slipway.node.internal.admin.FeatureUpgrade;
 import dev.slipway.node.internal.admin.Replicas;
@@ -56,6 +55,8 @@ public final class NodeHost {
     // By default ZooKeeper tries to register MBeans of Log4j, which is not on the class path, and
     // logs long messages about the failure.
     System.setProperty("zookeeper.jmx.log4j.disable", "true");
+    // Kafka copies each PEM key into a key store in memory, whose encryption only takes time.
+    System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
     FailureBroadcaster broadcaster = new FailureBroadcaster();
     broadcaster.join(events);
     NodeHost host = new NodeHost(broadcaster, parent, requests);
@@ -132,22 +133,6 @@ public final class NodeHost {
                         request.argument(0),
                         Path.of(request.argument(1)),
                         millis(request.argument(2))));
-        case "set-acls" ->
-            answerInBackground(
-                request,
-                () ->
-                    new String[] {
-                      Long.toString(
-                          AclSynchronizer.run(
-                              request.argument(0),
-                              Path.of(request.argument(1)),
-                              millis(request.argument(2))))
-                    });
-        case "await-offset" ->
-            inBackground(
-                request,
-                () ->
-                    awaitOffset(Long.parseLong(request.argument(0)), millis(request.argument(1))));
         case "await-metadata" ->
             inBackground(
                 request,
@@ -196,13 +181,6 @@ public final class NodeHost {
       throws InterruptedException, TimeoutException {
     for (MetadataWait.BrokerMetadata brokerMetadata : brokerMetadata().toList()) {
       new MetadataWait(brokerMetadata).await(brokers, topics, limit);
-    }
-  }
-
-  private void awaitOffset(long offset, Duration limit)
-      throws InterruptedException, TimeoutException {
-    for (MetadataWait.BrokerMetadata brokerMetadata : brokerMetadata().toList()) {
-      new MetadataWait(brokerMetadata).awaitOffset(offset, limit);
     }
   }
 

@@ -16,8 +16,6 @@
  * <tr><td>{@code settle <request> <id>}</td><td>brings the node's data into the state that a stop leaves; the parent kills the process next</td></tr>
  * <tr><td>{@code await-brokers <request> <bootstrap> <count> <timeout in ms>}</td><td></td></tr>
  * <tr><td>{@code create-topics <request> <bootstrap> <file> <timeout in ms>}</td><td></td></tr>
- * <tr><td>{@code set-acls <request> <bootstrap> <file> <timeout in ms>}</td><td>gives users the permissions in the file, and returns the offset of the last change of the metadata</td></tr>
- * <tr><td>{@code await-offset <request> <offset> <timeout in ms>}</td><td>waits until the brokers of this JVM have applied the change</td></tr>
  * <tr><td>{@code await-metadata <request> <brokers> <timeout in ms> <topic>...}</td><td></td></tr>
  * <tr><td>{@code tell-brokers <request> <bootstrap> <timeout in ms> <setting> <value>}</td><td></td></tr>
  * <tr><td>{@code upgrade-features <request> <bootstrap> <timeout in ms>}</td><td>upgrades the features to the levels of a new cluster</td></tr>

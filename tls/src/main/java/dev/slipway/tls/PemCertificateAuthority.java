@@ -1,5 +1,6 @@
 package dev.slipway.tls;
 
+import dev.slipway.core.probe.Pem;
 import dev.slipway.core.target.CertificateAuthority;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -9,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
@@ -35,9 +37,11 @@ import org.bouncycastle.util.IPAddress;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/** A certificate authority that keeps its key in memory. Keys are of the curve P-256. */
+/** A certificate authority whose keys are of the curve P-256. */
 final class PemCertificateAuthority implements CertificateAuthority {
   private static final Duration VALIDITY = Duration.ofDays(365);
+  private static final Duration CA_VALIDITY = Duration.ofDays(3_650);
+  private static final int LONGEST_NAME = 64;
 
   /** The time by which the clocks of clients may be slow. */
   private static final Duration CLOCK_SKEW = Duration.ofHours(1);
@@ -54,20 +58,59 @@ final class PemCertificateAuthority implements CertificateAuthority {
 
   static PemCertificateAuthority create(String cluster) {
     KeyPair keys = keys();
-    X500Name name = name("Slipway CA of " + cluster);
+    String text = "Slipway CA of " + cluster;
+    X500Name name = name(text.substring(0, Math.min(LONGEST_NAME, text.length())));
+    return new PemCertificateAuthority(
+        keys.getPrivate(), authority(name, name, keys.getPublic(), keys.getPrivate()));
+  }
+
+  static PemCertificateAuthority read(String exported) {
+    return new PemCertificateAuthority(Pem.key(exported), holder(exported));
+  }
+
+  private static X509CertificateHolder holder(String pem) {
     try {
-      X509v3CertificateBuilder builder =
-          builder(name, name, keys)
-              .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+      return new X509CertificateHolder(Pem.certificates(pem).get(0).getEncoded());
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalArgumentException("a malformed certificate (expected: X.509)", e);
+    }
+  }
+
+  /** Returns the certificate of a CA. It permits one CA below it, which is its successor. */
+  private static X509CertificateHolder authority(
+      X500Name issuer, X500Name name, PublicKey own, PrivateKey ofIssuer) {
+    try {
+      return signed(
+          builder(issuer, name, own, Instant.now().plus(CA_VALIDITY))
+              .addExtension(Extension.basicConstraints, true, new BasicConstraints(1))
               .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
               .addExtension(
                   Extension.subjectKeyIdentifier,
                   false,
-                  new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
-      return new PemCertificateAuthority(keys.getPrivate(), signed(builder, keys.getPrivate()));
+                  new JcaX509ExtensionUtils().createSubjectKeyIdentifier(own)),
+          ofIssuer);
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-      throw new IllegalStateException("certificate authority of " + cluster + ": " + e, e);
+      throw new IllegalStateException("certificate of " + name + ": " + e, e);
     }
+  }
+
+  @Override
+  public String crossSign(String other) {
+    return pem(
+        List.of(
+            new PemObject(
+                "CERTIFICATE",
+                encoded(
+                    authority(
+                        certificate.getSubject(),
+                        holder(other).getSubject(),
+                        Pem.certificates(other).get(0).getPublicKey(),
+                        key)))));
+  }
+
+  @Override
+  public String export() {
+    return pem(List.of(new PemObject("PRIVATE KEY", key.getEncoded()))) + certificate();
   }
 
   @Override
@@ -76,11 +119,20 @@ final class PemCertificateAuthority implements CertificateAuthority {
   }
 
   @Override
+  public String issueLongLived(String name, List<String> hosts) {
+    return issue(name, hosts, certificate.getNotAfter().toInstant());
+  }
+
+  @Override
   public String issue(String name, List<String> hosts) {
+    return issue(name, hosts, Instant.now().plus(VALIDITY));
+  }
+
+  private String issue(String name, List<String> hosts, Instant end) {
     KeyPair keys = keys();
     try {
       X509v3CertificateBuilder builder =
-          builder(certificate.getSubject(), name(name), keys)
+          builder(certificate.getSubject(), name(name), keys.getPublic(), end)
               .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
               .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
               .addExtension(
@@ -95,7 +147,8 @@ final class PemCertificateAuthority implements CertificateAuthority {
               .addExtension(
                   Extension.authorityKeyIdentifier,
                   false,
-                  new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate));
+                  new JcaX509ExtensionUtils()
+                      .createAuthorityKeyIdentifier(certificate.getSubjectPublicKeyInfo()));
       if (!hosts.isEmpty()) {
         builder.addExtension(
             Extension.subjectAlternativeName,
@@ -133,15 +186,16 @@ final class PemCertificateAuthority implements CertificateAuthority {
     }
   }
 
-  private static X509v3CertificateBuilder builder(X500Name issuer, X500Name subject, KeyPair keys) {
+  private static X509v3CertificateBuilder builder(
+      X500Name issuer, X500Name subject, PublicKey key, Instant end) {
     Instant now = Instant.now();
     return new JcaX509v3CertificateBuilder(
         issuer,
         new BigInteger(SERIAL_NUMBER_BITS, new SecureRandom()).add(BigInteger.ONE),
         Date.from(now.minus(CLOCK_SKEW)),
-        Date.from(now.plus(VALIDITY)),
+        Date.from(end),
         subject,
-        keys.getPublic());
+        key);
   }
 
   private static X509CertificateHolder signed(X509v3CertificateBuilder builder, PrivateKey key)
@@ -157,7 +211,7 @@ final class PemCertificateAuthority implements CertificateAuthority {
     }
   }
 
-  private static String pem(List<PemObject> objects) {
+  static String pem(List<PemObject> objects) {
     StringWriter text = new StringWriter();
     try (PemWriter writer = new PemWriter(text)) {
       for (PemObject object : objects) {

@@ -5,10 +5,10 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
@@ -45,6 +45,7 @@ public final class ClusterVerifier implements Verifier {
     List<Door> doors = access.doors();
     List<String> notes = notes(plan, doors);
     List<ProbeResult> results = new ArrayList<>(nothingToCheck(plan, doors));
+    List<Door> permitted = permitted(plan, doors, notes);
     Deadline deadline = Deadline.in(timeout);
     // Read-only probes can retry for half of the time. The other half is for writing and reading
     // records.
@@ -60,7 +61,13 @@ public final class ClusterVerifier implements Verifier {
       }
       exposedPorts(plan, access, tasks, settled);
       plan.monitoring().ifPresent(measured -> metrics(measured, access, tasks, settled, deadline));
-      check(doors, admins, tasks, settled, leaders, seen);
+      for (Door door : doors) {
+        tasks.begin(
+            "registration",
+            door.listener(),
+            () -> new BrokerProbes(door, admins.of(door)).registration(settled));
+      }
+      check(permitted, admins, tasks, settled, leaders, seen);
       if (plan.voters().isEmpty() && !doors.isEmpty()) {
         // With KRaft the brokers name an arbitrary broker as the controller. There, the quorum
         // probe reports the leader.
@@ -72,18 +79,14 @@ public final class ClusterVerifier implements Verifier {
       }
       for (ListenerPlan exposed : plan.listeners()) {
         if (exposed.allotment().isPresent()) {
-          doors.stream()
+          permitted.stream()
               .filter(door -> door.listener().equals(exposed.kafkaName()))
               .forEach(door -> whoAnswers(door, tasks, settled));
         }
       }
-      for (Door door : doors) {
-        if (door.security() instanceof ListenerSecurity.MutualTls) {
-          tasks.begin(
-              AuthenticationProbe.NAME,
-              door.listener(),
-              () -> new AuthenticationProbe(door).run(settled));
-        }
+      SecurityPlan.of(plan)
+          .ifPresent(security -> new SecurityProbes(security, access, seen).begin(tasks, settled));
+      for (Door door : permitted) {
         tasks.begin(
             "round trip",
             door.listener(),
@@ -115,6 +118,23 @@ public final class ClusterVerifier implements Verifier {
       }
     }
     return notes;
+  }
+
+  /**
+   * Returns the listeners at which Slipway may write records, and adds a note for each other one.
+   */
+  private static List<Door> permitted(ClusterPlan plan, List<Door> doors, List<String> notes) {
+    List<Door> permitted = new ArrayList<>(doors);
+    for (ListenerPlan listener : plan.listeners()) {
+      if (SecurityPlan.of(plan).filter(security -> !security.admitsAdmin(listener)).isPresent()) {
+        permitted.removeIf(door -> door.listener().equals(listener.kafkaName()));
+        notes.add(
+            "no record is written through "
+                + listener.kafkaName()
+                + ", where Slipway can't authenticate");
+      }
+    }
+    return permitted;
   }
 
   private static boolean isForInsidersAlone(EntrancePlan exposedPort) {
@@ -209,12 +229,6 @@ public final class ClusterVerifier implements Verifier {
       Deadline settled,
       Leaders leaders,
       Queue<String> notes) {
-    for (Door door : doors) {
-      tasks.begin(
-          "registration",
-          door.listener(),
-          () -> new BrokerProbes(door, admins.of(door)).registration(settled));
-    }
     if (doors.isEmpty()) {
       return;
     }

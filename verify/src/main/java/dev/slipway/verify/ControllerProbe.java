@@ -2,6 +2,7 @@ package dev.slipway.verify;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ControllerLook;
@@ -20,7 +21,11 @@ final class ControllerProbe {
 
   ControllerProbe(ClusterPlan plan, Access access) {
     this.voters = plan.voters();
-    this.security = plan.listeners().get(0).security();
+    this.security =
+        access
+            .secured()
+            .map(secured -> secured.as(MutualTls.ADMIN, plan.interBrokerListener()))
+            .orElseGet(plan.interBrokerListener()::security);
     this.access = access;
   }
 

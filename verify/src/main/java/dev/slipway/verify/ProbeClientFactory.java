@@ -51,17 +51,7 @@ final class ProbeClientFactory {
   }
 
   Admin admin() {
-    return admin(common("admin"));
-  }
-
-  /** Returns a client that doesn't authenticate. */
-  Admin adminWithoutCertificate() {
-    Map<String, Object> config = common("anonymous");
-    config.keySet().removeIf(setting -> setting.startsWith("ssl.keystore."));
-    return admin(config);
-  }
-
-  private Admin admin(Map<String, Object> config) {
+    Map<String, Object> config = common("admin");
     // Admin requests are small and repeated. Half of the timeout leaves time to try twice as many
     // brokers.
     config.put("request.timeout.ms", requestMillis / 2);

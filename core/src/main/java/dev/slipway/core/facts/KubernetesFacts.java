@@ -139,6 +139,12 @@ public abstract non-sealed class KubernetesFacts implements TargetFacts {
     return false;
   }
 
+  /**
+   * The issuer in the tokens of ServiceAccounts. If unspecified, brokers check only the signature
+   * and the audience of tokens.
+   */
+  public abstract Optional<String> tokenIssuer();
+
   /** The features that the target doesn't support. If unspecified, it supports all features. */
   public abstract Set<Feature> refused();
 
@@ -146,7 +152,7 @@ public abstract non-sealed class KubernetesFacts implements TargetFacts {
   public Set<Feature> honoured() {
     EnumSet<Feature> honoured = EnumSet.allOf(Feature.class);
     honoured.removeAll(refused());
-    honoured.remove(Feature.SECURITY);
+
     return honoured;
   }
 
@@ -228,6 +234,9 @@ public abstract non-sealed class KubernetesFacts implements TargetFacts {
 
     /** Adds elements to {@link KubernetesFacts#ignored()}. */
     Builder ignored(Iterable<Feature> features);
+
+    /** Sets {@link KubernetesFacts#tokenIssuer()}. */
+    Builder tokenIssuer(String issuer);
 
     /** Builds the value. */
     @CheckReturnValue

@@ -42,6 +42,7 @@ final class CopyBuilder implements InvocationHandler {
       }
     } else if (value instanceof SecuritySpec security) {
       unset.put("users", new NamedElements<>(security.users(), UserSpec::name));
+      unset.put("listeners", new NamedElements<>(security.listeners(), ListenerSecuritySpec::name));
     } else if (value instanceof KafkaSpec kafka) {
       unset.put("topics", new NamedElements<>(kafka.topics(), TopicSpec::name));
     }

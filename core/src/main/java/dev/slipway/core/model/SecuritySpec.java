@@ -7,17 +7,82 @@ import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /**
- * The security of a cluster. All listeners use TLS, clients authenticate with certificates, and
- * Kafka denies each user what it isn't permitted.
+ * The security of a cluster. By default, all listeners use TLS, clients authenticate with
+ * certificates, and Kafka denies each user what it isn't permitted.
  */
 @Value.Immutable
 @SpecStyle
 @JsonDeserialize(as = ImmutableSecuritySpec.class)
 public abstract class SecuritySpec {
+  /** The number of stages between a plaintext cluster and a secured one. */
+  public static final int MIGRATION_STAGES = 4;
+
   SecuritySpec() {}
 
   /** The users that can connect. If unspecified, none but Slipway itself. */
   public abstract List<UserSpec> users();
+
+  /** The listeners that differ from the default. If unspecified, none. */
+  public abstract List<ListenerSecuritySpec> listeners();
+
+  /**
+   * The choice to delete the ACLs, passwords and quotas of all users that aren't specified. If
+   * unspecified, those that others have created are kept.
+   */
+  @Value.Default
+  public boolean deleteOtherUsers() {
+    return false;
+  }
+
+  /**
+   * The generation of the certificate authority (CA) that issues the certificates. Each generation
+   * has its own keys. If unspecified, 1.
+   */
+  @Value.Default
+  public int caGeneration() {
+    return 1;
+  }
+
+  /**
+   * A second generation of the CA that nodes and clients trust while the CA is replaced. If
+   * unspecified, 0: none.
+   */
+  @Value.Default
+  public int trustedCaGeneration() {
+    return 0;
+  }
+
+  /**
+   * The stage of a running cluster on Kubernetes between plaintext and secured, from 1 to {@value
+   * #MIGRATION_STAGES}. A deployment sets it in the stored specification, so that the next one can
+   * continue after an interruption. It is ignored in a specification that you deploy. If
+   * unspecified, 0: the cluster is completely secured.
+   */
+  @Value.Default
+  public int migrationStage() {
+    return 0;
+  }
+
+  /**
+   * Returns the security of a listener, which has no attributes if it isn't among {@link
+   * #listeners()}.
+   */
+  public ListenerSecuritySpec listener(String name) {
+    return listeners().stream()
+        .filter(listener -> listener.name().equals(name))
+        .findFirst()
+        .orElseGet(() -> ListenerSecuritySpec.builder().name(name).build());
+  }
+
+  @Value.Check
+  void check() {
+    Require.atLeast(1, "caGeneration", caGeneration());
+    Require.atLeast(0, "trustedCaGeneration", trustedCaGeneration());
+    if (migrationStage() < 0 || migrationStage() > MIGRATION_STAGES) {
+      throw new IllegalArgumentException(
+          "migrationStage: " + migrationStage() + " (expected: 0-" + MIGRATION_STAGES + ")");
+    }
+  }
 
   /** Returns a new builder of a cluster's security. */
   public static Builder builder() {
@@ -25,8 +90,8 @@ public abstract class SecuritySpec {
   }
 
   /**
-   * Returns a builder that starts with the content of this value. Users are added; they replace
-   * existing ones with the same name.
+   * Returns a builder that starts with the content of this value. Users and listeners are added;
+   * they replace existing ones with the same name.
    */
   @CheckReturnValue
   public Builder toBuilder() {
@@ -35,7 +100,14 @@ public abstract class SecuritySpec {
 
   @Override
   public String toString() {
-    return SpecPrinter.of("SecuritySpec").list("users", users()).toString();
+    return SpecPrinter.of("SecuritySpec")
+        .list("users", users())
+        .list("listeners", listeners())
+        .unless(false, "deleteOtherUsers", deleteOtherUsers())
+        .unless(1, "caGeneration", caGeneration())
+        .unless(0, "trustedCaGeneration", trustedCaGeneration())
+        .unless(0, "migrationStage", migrationStage())
+        .toString();
   }
 
   /** Builds {@link SecuritySpec}. */
@@ -49,6 +121,39 @@ public abstract class SecuritySpec {
       described.accept(user);
       return user(user.build());
     }
+
+    /** Adds an element to {@link SecuritySpec#listeners()}. */
+    Builder listener(ListenerSecuritySpec listener);
+
+    /** Adds an element to {@link SecuritySpec#listeners()}. */
+    default Builder listener(
+        String name, Consumer<? super ListenerSecuritySpec.Builder> described) {
+      ListenerSecuritySpec.Builder listener = ListenerSecuritySpec.builder().name(name);
+      described.accept(listener);
+      return listener(listener.build());
+    }
+
+    /** Adds a listener with this authentication to {@link SecuritySpec#listeners()}. */
+    default Builder listener(String name, Authentication authentication) {
+      return listener(name, listener -> listener.authentication(authentication));
+    }
+
+    /** Adds a listener without TLS and authentication to {@link SecuritySpec#listeners()}. */
+    default Builder plaintext(String listenerName, String reason) {
+      return listener(listenerName, listener -> listener.plaintext(reason));
+    }
+
+    /** Sets {@link SecuritySpec#deleteOtherUsers()}. */
+    Builder deleteOtherUsers(boolean delete);
+
+    /** Sets {@link SecuritySpec#caGeneration()}. */
+    Builder caGeneration(int generation);
+
+    /** Sets {@link SecuritySpec#trustedCaGeneration()}. */
+    Builder trustedCaGeneration(int generation);
+
+    /** Sets {@link SecuritySpec#migrationStage()}. */
+    Builder migrationStage(int stage);
 
     /** Builds the value. */
     @CheckReturnValue

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.immutables.value.Value;
 
 /**
@@ -19,7 +21,10 @@ import org.immutables.value.Value;
 public abstract class UserSpec {
   UserSpec() {}
 
-  /** The name of the user. Kafka's principal is {@code User:<name>}. */
+  /**
+   * The name of the user. Kafka's principal is {@code User:<name>} if it has a certificate or a
+   * password.
+   */
   @Format(TextFormat.USER_NAME) public abstract String name();
 
   /**
@@ -45,9 +50,38 @@ public abstract class UserSpec {
     return false;
   }
 
+  /**
+   * The way in which the user authenticates. If unspecified, by the token of its {@link
+   * #serviceAccount()}, or else by a certificate and a password, as far as the listeners accept
+   * them.
+   */
+  public abstract Optional<Authentication> authentication();
+
+  /** The ServiceAccount whose tokens identify the user. If unspecified, none. */
+  public abstract Optional<ServiceAccount> serviceAccount();
+
+  /**
+   * The amount that the user may write to each broker in a second. If unspecified, there is no
+   * limit.
+   */
+  public abstract Optional<DataSize> producerByteRate();
+
+  /**
+   * The amount that the user may read from each broker in a second. If unspecified, there is no
+   * limit.
+   */
+  public abstract Optional<DataSize> consumerByteRate();
+
+  /**
+   * The time that each broker may spend on the user's requests, in percent of one thread. If
+   * unspecified, there is no limit.
+   */
+  public abstract OptionalInt requestPercentage();
+
   @Value.Check
   UserSpec check() {
     Require.text("user name", name());
+    requestPercentage().ifPresent(percent -> Require.atLeast(1, "requestPercentage", percent));
     return SpecAttribute.normalize(this, ImmutableUserSpec.builder());
   }
 
@@ -74,6 +108,11 @@ public abstract class UserSpec {
         .list("groups", groups())
         .list("transactionalIds", transactionalIds())
         .unless(false, "admin", admin())
+        .optional("authentication", authentication())
+        .optional("serviceAccount", serviceAccount())
+        .optional("producerByteRate", producerByteRate())
+        .optional("consumerByteRate", consumerByteRate())
+        .unless(0, "requestPercentage", requestPercentage().orElse(0))
         .toString();
   }
 
@@ -96,6 +135,21 @@ public abstract class UserSpec {
 
     /** Sets {@link UserSpec#admin()}. */
     Builder admin(boolean admin);
+
+    /** Sets {@link UserSpec#authentication()}. */
+    Builder authentication(Authentication authentication);
+
+    /** Sets {@link UserSpec#serviceAccount()}. */
+    Builder serviceAccount(ServiceAccount account);
+
+    /** Sets {@link UserSpec#producerByteRate()}. */
+    Builder producerByteRate(DataSize perSecond);
+
+    /** Sets {@link UserSpec#consumerByteRate()}. */
+    Builder consumerByteRate(DataSize perSecond);
+
+    /** Sets {@link UserSpec#requestPercentage()}. */
+    Builder requestPercentage(int percent);
 
     /** Builds the value. */
     @CheckReturnValue

@@ -25,22 +25,24 @@ public record AclPlan(
 
   /** Returns the entries for all permissions of a specification. */
   public static List<AclPlan> of(SecuritySpec security) {
+    return security.users().stream().flatMap(user -> of(user).stream()).distinct().toList();
+  }
+
+  static List<AclPlan> of(UserSpec user) {
     List<AclPlan> entries = new ArrayList<>();
-    for (UserSpec user : security.users()) {
-      if (user.admin()) {
-        for (String resource : List.of(TOPIC, GROUP, TRANSACTIONAL_ID)) {
-          entries.add(of(user, resource, ANY, "ALL"));
-        }
-        entries.add(of(user, "CLUSTER", "kafka-cluster", "ALL"));
+    if (user.admin()) {
+      for (String resource : List.of(TOPIC, GROUP, TRANSACTIONAL_ID)) {
+        entries.add(of(user, resource, ANY, "ALL"));
       }
-      for (String topic : user.produces()) {
-        entries.add(of(user, TOPIC, topic, "WRITE"));
-        entries.add(of(user, TOPIC, topic, "CREATE"));
-      }
-      user.consumes().forEach(topic -> entries.add(of(user, TOPIC, topic, "READ")));
-      user.groups().forEach(group -> entries.add(of(user, GROUP, group, "READ")));
-      user.transactionalIds().forEach(id -> entries.add(of(user, TRANSACTIONAL_ID, id, "WRITE")));
+      entries.add(of(user, "CLUSTER", "kafka-cluster", "ALL"));
     }
+    for (String topic : user.produces()) {
+      entries.add(of(user, TOPIC, topic, "WRITE"));
+      entries.add(of(user, TOPIC, topic, "CREATE"));
+    }
+    user.consumes().forEach(topic -> entries.add(of(user, TOPIC, topic, "READ")));
+    user.groups().forEach(group -> entries.add(of(user, GROUP, group, "READ")));
+    user.transactionalIds().forEach(id -> entries.add(of(user, TRANSACTIONAL_ID, id, "WRITE")));
     return entries.stream().distinct().toList();
   }
 

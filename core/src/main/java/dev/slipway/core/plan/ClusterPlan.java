@@ -180,6 +180,18 @@ public record ClusterPlan(
                         + ")"));
   }
 
+  /**
+   * Returns the listener at which brokers connect to each other. Controllers use the same security
+   * protocol.
+   */
+  public ListenerPlan interBrokerListener() {
+    Optional<String> name = brokers.get(0).config().value("inter.broker.listener.name");
+    return listeners.stream()
+        .filter(listener -> name.equals(Optional.of(listener.kafkaName())))
+        .findFirst()
+        .orElseGet(() -> listeners.get(1));
+  }
+
   /** Returns the workload with the given role, if it is launched. */
   public Optional<WorkloadPlan> workload(NodeRole role) {
     return workloads.stream().filter(workload -> workload.role() == role).findFirst();
@@ -217,13 +229,16 @@ public record ClusterPlan(
    * Returns whether the external listeners and advertised addresses of running brokers can be
    * changed without a restart. They can't if brokers read the address of their Kubernetes node at
    * startup, since the changed setting would override that address. They can't in KRaft mode
-   * either, since Kafka rejects such a change.
+   * either, since Kafka rejects such a change, nor in a secured cluster, whose listeners have
+   * settings of their own.
    *
    * @see <a href="https://kafka.apache.org/39/documentation.html#dynamicbrokerconfigs">Kafka:
    *     updating broker configs</a>
    */
   public boolean listenersChangeLive() {
-    return voters().isEmpty() && !advertises(AddressSource.OWN_MACHINE);
+    return voters().isEmpty()
+        && SecurityPlan.of(this).isEmpty()
+        && !advertises(AddressSource.OWN_MACHINE);
   }
 
   /** Returns whether some advertised addresses become known only after the brokers have started. */

@@ -1,5 +1,6 @@
 package dev.slipway.core.plan;
 
+import dev.slipway.core.model.Authentication;
 import java.util.Map;
 
 /** The security protocol of a listener. */
@@ -13,8 +14,83 @@ public sealed interface ListenerSecurity {
    */
   String protocol();
 
-  /** Returns the settings that clients need for the protocol, in addition to the addresses. */
+  /**
+   * Returns the settings that clients need for the protocol, in addition to the addresses. {@code
+   * Deployment.clientSettings()} adds the credentials.
+   */
   Map<String, String> clientSettings();
+
+  /** Returns whether connections use TLS. */
+  default boolean encrypts() {
+    return protocol().endsWith("SSL");
+  }
+
+  /** Returns whether clients can authenticate in this way. */
+  default boolean accepts(Authentication authentication) {
+    return false;
+  }
+
+  /** TLS, with which clients may present a certificate but don't have to. */
+  record Tls() implements ListenerSecurity {
+    @Override
+    public String protocol() {
+      return "SSL";
+    }
+
+    @Override
+    public Map<String, String> clientSettings() {
+      return Map.of("security.protocol", protocol());
+    }
+
+    @Override
+    public boolean accepts(Authentication authentication) {
+      return authentication == Authentication.NONE || authentication == Authentication.MUTUAL_TLS;
+    }
+  }
+
+  /**
+   * SASL, with which clients authenticate by passwords.
+   *
+   * @param tls whether connections use TLS
+   * @param tokens whether clients can also authenticate by tokens of ServiceAccounts
+   */
+  record Sasl(boolean tls, boolean tokens) implements ListenerSecurity {
+    @Override
+    public String protocol() {
+      return tls ? "SASL_SSL" : "SASL_PLAINTEXT";
+    }
+
+    @Override
+    public Map<String, String> clientSettings() {
+      return Map.of("security.protocol", protocol());
+    }
+
+    @Override
+    public boolean accepts(Authentication authentication) {
+      return authentication == Authentication.SCRAM_SHA_512
+          || (tokens && authentication == Authentication.SERVICE_ACCOUNT_TOKEN);
+    }
+  }
+
+  /**
+   * The protocol of a listener with the credentials of one client. It is never part of a plan.
+   *
+   * @param protocol the name of the protocol in Kafka's settings
+   * @param clientSettings the settings of the client, which contain secrets
+   */
+  record WithCredentials(String protocol, Map<String, String> clientSettings)
+      implements ListenerSecurity {
+    /** Copies the map. */
+    public WithCredentials {
+      clientSettings = Map.copyOf(clientSettings);
+    }
+
+    /** Returns the protocol, without the credentials. */
+    @Override
+    public String toString() {
+      return protocol;
+    }
+  }
 
   /**
    * TLS, with which clients authenticate by certificates. All files are in the PEM format.
@@ -32,6 +108,11 @@ public sealed interface ListenerSecurity {
     @Override
     public String protocol() {
       return "SSL";
+    }
+
+    @Override
+    public boolean accepts(Authentication authentication) {
+      return authentication == Authentication.MUTUAL_TLS;
     }
 
     /** Returns the path of the certificate of the certificate authority. */
@@ -72,6 +153,11 @@ public sealed interface ListenerSecurity {
 
   /** A protocol without encryption and authentication by Kafka. A mesh may add both. */
   record Plaintext() implements ListenerSecurity {
+    @Override
+    public boolean accepts(Authentication authentication) {
+      return authentication == Authentication.NONE;
+    }
+
     @Override
     public String protocol() {
       return "PLAINTEXT";

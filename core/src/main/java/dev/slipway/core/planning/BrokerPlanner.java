@@ -102,12 +102,12 @@ final class BrokerPlanner {
         .topology(
             "listener.security.protocol.map",
             and(protocols, ofQuorum.map(Quorum.Listening::protocol)),
-            SecuritySettings.reason(addresses.security()))
+            SecuritySettings.reason(inputs))
         .topology(
             "inter.broker.listener.name",
-            listeners.get(ListenerPlanner.INTERNAL).kafkaName(),
+            ListenerPlanner.interBroker(inputs, listeners).kafkaName(),
             "listener for traffic between brokers");
-    SecuritySettings.add(config, addresses.security());
+    SecuritySettings.add(config, inputs, listeners);
     quorum.configure(config);
     config.topology("log.dirs", addresses.dataFolder(NodeRole.BROKER, id), "in the node's storage");
     Map<String, String> userSettings = inputs.spec().kafka().settings();

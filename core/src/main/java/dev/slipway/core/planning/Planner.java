@@ -14,6 +14,7 @@ import dev.slipway.core.planning.internal.address.AddressScheme;
 import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.check.Checks;
 import dev.slipway.core.planning.internal.check.FeatureChecks;
+import dev.slipway.core.planning.internal.check.SecurityChecks;
 import dev.slipway.core.planning.internal.check.VersionChecks;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
@@ -94,7 +95,11 @@ public final class Planner {
               .edges(),
           monitoring,
           MeshPlanner.plan(inputs, listeners, monitoring, exposedPorts),
-          Stream.concat(FeatureChecks.notes(inputs).stream(), VersionChecks.notes(inputs).stream())
+          Stream.of(
+                  FeatureChecks.notes(inputs),
+                  VersionChecks.notes(inputs),
+                  SecurityChecks.notes(inputs))
+              .flatMap(List::stream)
               .toList(),
           problems.sorted());
     }

@@ -13,6 +13,7 @@ import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.plan.TrafficEdge.Reason;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.quorum.Quorum;
 import java.util.ArrayList;
@@ -104,7 +105,13 @@ final class TrafficPlanner {
     plan.companion(CompanionPlan.Role.LAG_EXPORTER)
         .ifPresent(
             exporter -> {
-              edge(exporter.party(), brokers, inputs.spec().kafka().clientPort(), Reason.CLIENT);
+              edge(
+                  exporter.party(),
+                  brokers,
+                  inputs.security().isPresent()
+                      ? ListenerPlanner.interBroker(inputs, listeners).port()
+                      : inputs.spec().kafka().clientPort(),
+                  Reason.CLIENT);
               collected(scrapers, exporter.party(), exporter.port().number());
             });
     plan.companion(CompanionPlan.Role.PROMETHEUS)

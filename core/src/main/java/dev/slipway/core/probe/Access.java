@@ -74,6 +74,14 @@ public interface Access {
   List<Door> doors();
 
   /**
+   * Returns the access for checks of certificates and permissions; empty if the cluster isn't
+   * secured, which is the default.
+   */
+  default Optional<SecuredAccess> secured() {
+    return Optional.empty();
+  }
+
+  /**
    * Connects in plaintext, from outside of the mesh, to every port that is reserved for members of
    * the mesh, and returns the results. Called only if the plan has a mesh. By default nothing is
    * attempted.

@@ -85,8 +85,16 @@ public final class BrokerQuestion {
    */
   public static Map<Integer, Endpoint> advertised(Endpoint address, Duration timeout)
       throws IOException {
-    try (KafkaProtocolClient client =
-        KafkaProtocolClient.open(address, new ListenerSecurity.Plaintext(), timeout)) {
+    return advertised(address, new ListenerSecurity.Plaintext(), timeout);
+  }
+
+  /**
+   * Returns the advertised addresses, like {@link #advertised(Endpoint, Duration)}, at a listener
+   * with this security protocol.
+   */
+  public static Map<Integer, Endpoint> advertised(
+      Endpoint address, ListenerSecurity security, Duration timeout) throws IOException {
+    try (KafkaProtocolClient client = KafkaProtocolClient.open(address, security, timeout)) {
       DataInputStream answer = client.request(METADATA, VERSION, body -> body.writeInt(0));
       Map<Integer, Endpoint> brokers = new TreeMap<>();
       int count = answer.readInt();

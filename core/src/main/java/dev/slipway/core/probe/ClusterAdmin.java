@@ -142,6 +142,46 @@ public interface ClusterAdmin extends AutoCloseable {
   ReplicaAdmin replicas();
 
   /**
+   * Returns the differences between the ACLs, passwords and quotas of the cluster and those of the
+   * users, by principal. Nothing is changed.
+   *
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default Map<String, String> userDifferences(UserUpdate users) {
+    throw withoutSecurity();
+  }
+
+  /**
+   * Sets the ACLs, passwords and quotas of the users, and returns when each broker applies them.
+   *
+   * @throws IllegalStateException if the brokers refuse or don't respond; the message has the
+   *     reason
+   */
+  default void ensureUsers(UserUpdate users, Duration timeout) {
+    throw withoutSecurity();
+  }
+
+  private IllegalStateException withoutSecurity() {
+    return new IllegalStateException(
+        getClass().getName()
+            + " can't manage secured clusters (expected: the one of slipway-verify)");
+  }
+
+  /**
+   * Makes a dynamic KRaft quorum store the addresses of these listeners for each member. A follower
+   * for which one is missing leaves the quorum and joins it again, so all members have to be in
+   * sync.
+   *
+   * @param listeners the ports, by the name of the listener
+   * @throws IllegalStateException if the controllers refuse or don't respond; the message has the
+   *     reason
+   */
+  default void ensureMemberListeners(
+      List<VoterPlan> members, Map<String, Integer> listeners, Duration timeout) {
+    throw withoutSecurity();
+  }
+
+  /**
    * An effective setting of a broker.
    *
    * @param value the value

@@ -2,6 +2,7 @@ package dev.slipway.core.probe;
 
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -36,12 +37,27 @@ final class KafkaProtocolClient implements Closeable {
    */
   static KafkaProtocolClient open(Endpoint address, ListenerSecurity security, Duration timeout)
       throws IOException {
+    Socket socket = connect(address, timeout);
+    try {
+      KafkaProtocolClient client =
+          new KafkaProtocolClient(
+              security.encrypts() ? TlsSockets.over(socket, address.host(), security) : socket);
+      new SaslLogin(client, security.clientSettings()).run();
+      return client;
+    } catch (IOException | RuntimeException e) {
+      socket.close();
+      throw e;
+    }
+  }
+
+  static Socket connect(Endpoint address, Duration timeout) throws IOException {
     int millis = TimeLimit.millis(timeout);
     Socket socket = new Socket();
     try {
       socket.connect(new InetSocketAddress(address.host(), address.port()), millis);
       socket.setSoTimeout(millis);
-      return new KafkaProtocolClient(TlsSockets.over(socket, address, security));
+      socket.setTcpNoDelay(true);
+      return socket;
     } catch (IOException | RuntimeException e) {
       socket.close();
       throw e;
@@ -63,7 +79,7 @@ final class KafkaProtocolClient implements Closeable {
     request.writeInt(key); // correlation id
     text(request, "slipway");
     body.write(request);
-    DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+    DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     out.writeInt(bytes.size());
     out.write(bytes.toByteArray());
     out.flush();

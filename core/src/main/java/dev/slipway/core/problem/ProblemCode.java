@@ -169,10 +169,12 @@ public enum ProblemCode {
   /** An invalid value in the monitoring specification. */
   MONITORING_VALUE("PLAN-090", "Monitoring value is invalid"),
 
-  /** Security of a cluster whose metadata is in ZooKeeper, which has no users. */
-  SECURITY_WITHOUT_KRAFT("PLAN-095", "Security requires KRaft"),
+  /** Security of a cluster whose ZooKeeper servers can't be secured. */
+  SECURITY_WITHOUT_KRAFT("PLAN-095", "ZooKeeper can't be secured"),
   /** A user with an invalid, reserved or duplicate name, or invalid permissions. */
   USER_INVALID("PLAN-096", "User is invalid"),
+  /** Security of a listener that is unknown, contradictory or unsupported. */
+  LISTENER_SECURITY("PLAN-097", "Listener security is invalid"),
 
   /** A feature that the target doesn't support. */
   TARGET_CANNOT("PLAN-100", "Target doesn't support an option"),

@@ -8,8 +8,10 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.MissingProviderException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -53,8 +55,9 @@ public interface Deployment extends AutoCloseable {
   }
 
   /**
-   * Returns the settings with which Kafka clients connect to one listener. The map is new and can
-   * be changed by the caller.
+   * Returns the settings with which Kafka clients connect to one listener. For the name of a user
+   * that no listener has, it is like {@link #clientSettingsAs(String)}. The map is new and can be
+   * changed by the caller.
    *
    * @param listener the name of the listener, such as {@code client} or {@code external}
    * @throws IllegalArgumentException if there is no listener with that name
@@ -71,7 +74,37 @@ public interface Deployment extends AutoCloseable {
    * @throws IllegalArgumentException if there is no such user
    */
   default Map<String, Object> clientSettingsAs(String user) {
-    return ClientSettings.of(bootstrapServers(), bootstrapListener(), plan().spec(), user);
+    return ClientSettings.of(
+        bootstrapServers(), bootstrapListener(), SecurityPlan.user(plan(), user));
+  }
+
+  /**
+   * Returns the settings with which a user of a secured cluster connects to one listener. The map
+   * is new and can be changed by the caller.
+   *
+   * @throws IllegalArgumentException if there is no such user or listener, or if the listener
+   *     doesn't accept the user's credentials
+   */
+  default Map<String, Object> clientSettingsAs(String user, String listener) {
+    return ClientSettings.of(
+        bootstrapServers(listener), plan().listener(listener), SecurityPlan.user(plan(), user));
+  }
+
+  /**
+   * Renews the certificates of users and of the listeners for clients, without a restart. Returns
+   * when each running broker presents the new ones in a handshake. Given certificates, those of
+   * cert-manager and the keys for tokens are read again.
+   *
+   * @return the serial numbers of the certificates, by the name of the listener
+   * @throws IllegalStateException if the cluster isn't secured
+   * @throws dev.slipway.core.problem.NotReadyException if a broker refuses a certificate; the
+   *     former one is then restored
+   */
+  default Map<String, BigInteger> renewCertificates() {
+    throw new IllegalStateException(
+        "cluster "
+            + plan().name()
+            + ": no certificates (expected: a cluster that is secured(...))");
   }
 
   /** Returns {@link #clientSettings()} as properties. */

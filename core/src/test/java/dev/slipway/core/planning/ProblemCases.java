@@ -18,6 +18,7 @@ import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.facts.MachineTaint;
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.model.AntiAffinity;
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.BootstrapAlias;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
@@ -35,6 +36,7 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.model.Secrets;
+import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.model.StorageSpec;
@@ -899,18 +901,55 @@ final class ProblemCases {
   }
 
   private void security() {
-    addSecured(
-        "security with ZooKeeper",
-        ProblemCode.SECURITY_WITHOUT_KRAFT,
-        zookeeper(z -> z.servers(3)).toBuilder().security(s -> {}).build());
     add(
-        "security on Kubernetes",
-        ProblemCode.TARGET_CANNOT,
-        secured("checkout", "payments"),
-        KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
+        "security with an existing ZooKeeper",
+        ProblemCode.SECURITY_WITHOUT_KRAFT,
+        ClusterSpec.builder()
+            .quorum(new ExistingZooKeeper("zookeeper.example.com:2181", ""))
+            .kafka(k -> k.brokers(3))
+            .security(s -> {})
+            .build());
+    addSecured(
+        "security of an unknown listener",
+        ProblemCode.LISTENER_SECURITY,
+        s -> s.listener("extern", Authentication.SCRAM_SHA_512));
+    addSecured(
+        "tokens with Kafka 3.9",
+        ProblemCode.LISTENER_SECURITY,
+        s -> s.listener("client", Authentication.SERVICE_ACCOUNT_TOKEN));
+    addSecured(
+        "certificates without TLS",
+        ProblemCode.LISTENER_SECURITY,
+        s ->
+            s.listener(
+                "client",
+                l -> l.plaintext("old clients").authentication(Authentication.MUTUAL_TLS)));
+    addSecured(
+        "two sources of a certificate",
+        ProblemCode.LISTENER_SECURITY,
+        s -> s.listener("client", l -> l.certificate("own").issuer("company")));
+    addSecured(
+        "user without a listener",
+        ProblemCode.USER_INVALID,
+        s -> s.user("a", u -> u.authentication(Authentication.SCRAM_SHA_512)));
+    addSecured(
+        "token without an account",
+        ProblemCode.USER_INVALID,
+        s -> s.user("a", u -> u.authentication(Authentication.SERVICE_ACCOUNT_TOKEN)));
     addSecured("reserved user", ProblemCode.USER_INVALID, secured("slipway", "payments"));
     addSecured("user with a blank", ProblemCode.USER_INVALID, secured("check out", "a"));
     addSecured("pattern in the middle", ProblemCode.USER_INVALID, secured("a", "pay*ments"));
+  }
+
+  private void addSecured(String name, ProblemCode code, Consumer<SecuritySpec.Builder> security) {
+    addSecured(
+        name,
+        code,
+        ClusterSpec.builder()
+            .kraft(k -> k.controllers(3))
+            .kafka(k -> k.brokers(3))
+            .security(security)
+            .build());
   }
 
   private void addSecured(String name, ProblemCode code, ClusterSpec spec) {

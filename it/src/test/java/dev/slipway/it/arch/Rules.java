@@ -282,6 +282,8 @@ final class Rules {
                       BASE + "core.probe.DescribeQuorumClient",
                       BASE + "core.probe.ControllerLook",
                       BASE + "core.probe.TlsSockets",
+                      BASE + "core.probe.SecurityRequests",
+                      BASE + "core.probe.Pem",
                       BASE + "core.configuration.UserFile",
                       BASE + "core.configuration.UserFolder"))
                   .as("neither connect to nodes nor read the user's file"))

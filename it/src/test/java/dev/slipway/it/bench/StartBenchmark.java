@@ -31,6 +31,7 @@ public final class StartBenchmark {
 
   private static final String BASELINE = "spring-kafka-test, 1 + 3";
   private static final String KRAFT = "without ZooKeeper, one JVM";
+  private static final String SECURED = "without ZooKeeper, secured";
   private static final String KAFKA_4 = "Kafka 4.3, one JVM";
   private static final String FIRST_EVER = "one JVM, first start ever";
   private static final String REUSED = "reused";
@@ -88,6 +89,7 @@ public final class StartBenchmark {
     variants.put(REUSED_AFTER_KILL, fixture(ours, cache, "reused"));
     variants.put(REUSED_KRAFT, fixture(ours, cache, "reused", "kraft"));
     variants.put(KRAFT, fixture(ours, cache, "kraft"));
+    variants.put(SECURED, fixture(ours, cache, "kraft", "secured"));
     variants.put(KAFKA_4, fixture(ours, cache, "kafka-4.3"));
     variants.put(KRAFT_BASELINE, java(otherTool("spring-kafka-test-4"), "bench.Fixture"));
     variants.put(BASELINE, java(otherTool("spring-kafka-test"), "bench.Fixture"));
@@ -249,11 +251,24 @@ public final class StartBenchmark {
                 goal(table, "one JVM", "memory", StartRun::mebibytes, 2.0),
                 goal(table, KRAFT, "first message", StartRun::first, 0.8),
                 goal(table, KRAFT, "memory", StartRun::mebibytes, 1.5),
+                securedGoal(table),
                 goal(table, REUSED, "first message", StartRun::first, 0.45),
                 goal(table, REUSED_AFTER_KILL, "first message", StartRun::first, 0.45),
                 goal(table, REUSED_KRAFT, "first message", StartRun::first, 0.45))
             .reduce(true, Boolean::logicalAnd);
     return met ? 0 : 1;
+  }
+
+  private boolean securedGoal(StringBuilder table) {
+    if (!measured.containsKey(SECURED) || !measured.containsKey(KRAFT)) {
+      return true;
+    }
+    double ratio = ratio(SECURED, StartRun::first) / ratio(KRAFT, StartRun::first);
+    boolean met = ratio <= 1.25;
+    table.append(
+        "%n%s: first message of %s %.2f times that of plaintext (goal: 1.25)"
+            .formatted(met ? "met" : "MISSED", SECURED, ratio));
+    return met;
   }
 
   private boolean goal(
@@ -274,7 +289,8 @@ public final class StartBenchmark {
 
   /** Returns the ratio to the baseline fixture of the same metadata mode. */
   private double ratio(String variant, ToDoubleFunction<StartRun> value) {
-    boolean kraft = List.of(KRAFT, KAFKA_4, REUSED_KRAFT, KRAFT_BASELINE).contains(variant);
+    boolean kraft =
+        List.of(KRAFT, SECURED, KAFKA_4, REUSED_KRAFT, KRAFT_BASELINE).contains(variant);
     return median(results(variant), value)
         / median(results(kraft ? KRAFT_BASELINE : BASELINE), value);
   }

@@ -4,14 +4,26 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,15 +37,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests secured clusters: TLS, authentication by certificates, and permissions. */
 class SecurityTest {
-  private static ClusterSpec secured(String version) {
+  private static ClusterSpec secured() {
     return cluster("secured")
-        .kraft(1)
-        .kafka(kafka -> kafka.brokers(2).version(version).topic("payments").topic("salaries"))
+        .zookeeper(3)
+        .kafka(kafka -> kafka.brokers(2).topic("payments").topic("salaries"))
         .secured(
             security ->
                 security.user(
@@ -41,10 +51,62 @@ class SecurityTest {
         .build();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"3.9.2", "4.3.1"})
-  void permitOnlyWhatIsSpecified(String version) throws Exception {
-    try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(secured(version))) {
+  @Test
+  void securesEachKindOfListener() throws Exception {
+    try (EmbeddedDeployment kafka =
+        EmbeddedTarget.create().deploy(SecuredClusters.withEachListener("each"))) {
+      SecuredClusters.assertEachListenerIsSecured(kafka);
+
+      List<String> credentials = new ArrayList<>();
+      StringBuilder visible = new StringBuilder(kafka.plan().describe() + kafka);
+      try (Stream<Path> files = Files.walk(kafka.folder(), 2)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+          if (file.toString().matches(".*[.](pem|password|token)")) {
+            credentials.add(text);
+          } else {
+            visible.append(text);
+          }
+        }
+      }
+      SecuredClusters.assertNotLeaked(credentials, visible.toString());
+      assertThat(Files.getPosixFilePermissions(kafka.folder().resolve("tls")))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void reusesClusterWithZooKeeperAndPasswords() throws Exception {
+    ClusterSpec spec =
+        cluster("reused-secured")
+            .zookeeper(1)
+            .kafka(kafka -> kafka.brokers(1).topic("payments"))
+            .secured(
+                security ->
+                    security
+                        .listener("client", Authentication.SCRAM_SHA_512)
+                        .user("checkout", user -> user.produce("payments")))
+            .build();
+    EmbeddedTarget target = EmbeddedTarget.create().reused();
+    Path folder;
+    try (EmbeddedDeployment first = target.deploy(spec)) {
+      folder = first.folder();
+      send(first.clientSettings(), "payments");
+    }
+    EmbeddedDeployment second = target.deploy(spec);
+    try {
+      assertThat(second.folder()).isEqualTo(folder);
+      SecuredClusters.assertWritesOnly("payments", second.clientSettings("checkout"));
+    } finally {
+      second.delete();
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void permitsOnlyWhatIsSpecifiedWithZooKeeper() throws Exception {
+    try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(secured())) {
       assertThat(kafka.verify(Until.LIMIT).orThrow().results())
           .extracting(ProbeResult::probe)
           .contains("authentication");
@@ -64,6 +126,22 @@ class SecurityTest {
         assertThatThrownBy(() -> admin.listTopics().names().get())
             .hasCauseInstanceOf(SslAuthenticationException.class);
       }
+
+      Endpoint server = kafka.plan().servers().get(0).client();
+      assertThat(status(server, kafka, "slipway-node")).contains("Mode: ");
+      assertThatThrownBy(() -> status(server, kafka, "checkout")).isInstanceOf(IOException.class);
+
+      BigInteger renewed = kafka.renewCertificates().get("client");
+      assertThat(SecuredClusters.serialNumbers(kafka, "client")).containsExactly(renewed, renewed);
+
+      SecuredClusters.allowAll(kafka, "*");
+      Until.met(
+          () ->
+              kafka
+                  .verify(Duration.ofSeconds(10))
+                  .failures()
+                  .toString()
+                  .contains("accepted: no permission"));
     }
   }
 
@@ -108,6 +186,21 @@ class SecurityTest {
             .build();
     try (EmbeddedDeployment kafka = target.deploy(open)) {
       send(kafka.clientSettings(), "payments");
+    }
+  }
+
+  /** Requests the status of a ZooKeeper server with the certificate of a user. */
+  private static String status(Endpoint server, EmbeddedDeployment kafka, String user)
+      throws IOException {
+    Path tls = kafka.folder().resolve("tls");
+    try (Socket socket =
+        Pem.context(
+                Files.readString(tls.resolve("ca.crt")),
+                Files.readString(tls.resolve(user + ".pem")))
+            .getSocketFactory()
+            .createSocket(server.host(), server.port())) {
+      socket.getOutputStream().write("srvr".getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 

@@ -6,8 +6,10 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +36,72 @@ final class ClientPod {
 
   /** Creates the service account and the pod. {@link #awaitReady()} waits for it. */
   static ClientPod start(KubernetesClient client, ServiceAccount account) {
+    return start(client, account, pod -> pod);
+  }
+
+  /** Starts a pod with Kafka 4 and a token of its ServiceAccount for this audience. */
+  static ClientPod startWithToken(
+      KubernetesClient client, ServiceAccount account, String audience) {
+    return start(
+        client,
+        account,
+        pod ->
+            pod.edit()
+                .editSpec()
+                .addNewVolume()
+                .withName("token")
+                .withNewProjected()
+                .addNewSource()
+                .withNewServiceAccountToken(audience, 3_600L, "token")
+                .endSource()
+                .endProjected()
+                .endVolume()
+                .editFirstContainer()
+                .withImage("apache/kafka:4.3.1")
+                .addNewVolumeMount()
+                .withName("token")
+                .withMountPath("/var/run/kafka")
+                .endVolumeMount()
+                .endContainer()
+                .endSpec()
+                .build());
+  }
+
+  /**
+   * Writes a record with the token of the pod, and returns the output, which ends with the exit
+   * code.
+   *
+   * @param listener settings with the addresses, the protocol and the CA of the listener
+   */
+  String writeWithToken(Map<String, Object> listener, String topic) {
+    return shell.run(
+        """
+        cat >/tmp/ca.crt <<END
+        %s
+        END
+        cat >/tmp/client.properties <<END
+        security.protocol=%s
+        ssl.truststore.type=PEM
+        ssl.truststore.location=/tmp/ca.crt
+        sasl.mechanism=OAUTHBEARER
+        sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;
+        sasl.login.callback.handler.class=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler
+        sasl.oauthbearer.token.endpoint.url=file:/var/run/kafka/token
+        enable.idempotence=false
+        END
+        export KAFKA_OPTS=-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=file:/var/run/kafka/token
+        echo hello | /opt/kafka/bin/kafka-console-producer.sh --sync --request-timeout-ms 60000 --bootstrap-server %s --topic %s --producer.config /tmp/client.properties 2>&1
+        echo "exit code $?"
+        """
+            .formatted(
+                listener.get("ssl.truststore.certificates"),
+                listener.get("security.protocol"),
+                listener.get("bootstrap.servers"),
+                topic));
+  }
+
+  private static ClientPod start(
+      KubernetesClient client, ServiceAccount account, UnaryOperator<Pod> change) {
     ClientPod app = new ClientPod(client, account);
     client
         .resource(
@@ -46,27 +114,28 @@ final class ClientPod {
         .create();
     client
         .resource(
-            new PodBuilder()
-                .withNewMetadata()
-                .withNamespace(account.namespace())
-                .withName(account.name())
-                .endMetadata()
-                .withNewSpec()
-                .withServiceAccountName(account.name())
-                .withTerminationGracePeriodSeconds(0L)
-                .addNewContainer()
-                .withName("app")
-                .withImage(TOOLS)
-                .withCommand("sleep", "infinity")
-                .addNewEnv()
-                .withName("KAFKA_JVM_PERFORMANCE_OPTS")
-                .withValue(
-                    "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable"
-                        + " -XX:SharedArchiveFile=/opt/kafka/kafka.jsa")
-                .endEnv()
-                .endContainer()
-                .endSpec()
-                .build())
+            change.apply(
+                new PodBuilder()
+                    .withNewMetadata()
+                    .withNamespace(account.namespace())
+                    .withName(account.name())
+                    .endMetadata()
+                    .withNewSpec()
+                    .withServiceAccountName(account.name())
+                    .withTerminationGracePeriodSeconds(0L)
+                    .addNewContainer()
+                    .withName("app")
+                    .withImage(TOOLS)
+                    .withCommand("sleep", "infinity")
+                    .addNewEnv()
+                    .withName("KAFKA_JVM_PERFORMANCE_OPTS")
+                    .withValue(
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable"
+                            + " -XX:SharedArchiveFile=/opt/kafka/kafka.jsa")
+                    .endEnv()
+                    .endContainer()
+                    .endSpec()
+                    .build()))
         .create();
     return app;
   }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.SecuritySpec;
@@ -63,7 +65,11 @@ class SpecCopyTest {
                         .consume("orders")
                         .group("checkout")
                         .transactionalId("checkout-*")
-                        .admin(true))
+                        .admin(true)
+                        .authentication(Authentication.MUTUAL_TLS)
+                        .producerByteRate(new DataSize(1024))
+                        .requestPercentage(50))
+            .listener("client", listener -> listener.issuer("company").host("kafka.example.com"))
             .build());
     for (Object mesh : List.of(OpenServiceMesh.OSM, OpenServiceMesh.FSM, Istio.istio())) {
       collect(mesh.getClass().getMethod("rules").invoke(mesh));

@@ -51,6 +51,8 @@ public record Step(Kind kind, String subject, List<Change> changes) {
         "apply Services",
         "does not affect pods; a replaced port stays open for a while, unless another Service"
             + " needs it"),
+    /** Issues missing and expiring certificates and passwords of a secured cluster. */
+    CREDENTIALS("issue credentials", "does not affect open connections"),
     /** Applies configuration, service accounts and policies: all objects but workloads. */
     OBJECTS("apply objects", "pods use them after a restart"),
     /**
@@ -58,6 +60,7 @@ public record Step(Kind kind, String subject, List<Change> changes) {
      * other object in these namespaces is changed.
      */
     ALIASES("apply names for clients", "in their namespaces; does not affect running pods"),
+
     /** Enlarges PersistentVolumeClaims. */
     VOLUMES("enlarge volumes", "pods keep running; volumes can't shrink again"),
     /** Applies StatefulSets. Existing pods are restarted by later steps only. */
@@ -67,6 +70,11 @@ public record Step(Kind kind, String subject, List<Change> changes) {
      * permit it.
      */
     RESTART("restart", "one at a time, while the quorum and the replicas allow it"),
+    /**
+     * Makes running brokers read their certificates, and sets the ACLs, passwords and quotas of
+     * users.
+     */
+    SECURITY("update certificates and users", "restarts none; removed permissions end at once"),
     /**
      * Applies monitoring workloads. They need the nodes, and Kubernetes restarts those that
      * changed.

@@ -6,6 +6,8 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.RemoteJmx;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.Decoration;
@@ -24,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * All contributions to a cluster, in this order: exposures, JMX, monitoring, the mesh.
+ * All contributions to a cluster, in this order: exposures, security, JMX, monitoring, the mesh.
  *
  * @param parts the single contributions
  */
@@ -49,6 +51,14 @@ record Contributions(List<Part> parts) {
     for (EntrancePlan exposedPort : context.plan().entrances()) {
       parts.add(open(providers.of(exposedPort.exposure()), exposedPort, context));
     }
+    SecurityPlan.of(context.plan())
+        .ifPresent(
+            security ->
+                parts.add(
+                    new Part(
+                        "security",
+                        new CredentialSecrets(security).contribution(context),
+                        Set.of())));
     RemoteJmx.of(context)
         .ifPresent(jmx -> parts.add(new Part("jmx", jmx.contribution(), Set.of())));
     context

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import java.util.ArrayList;
@@ -26,6 +27,10 @@ final class ManifestHeader {
     lines.add("- It creates the topics" + topics(plan) + ".");
     lines.add("- It removes objects that are no longer part of the cluster.");
     lines.add("- It verifies that the cluster works, through every listener.");
+    if (SecurityPlan.of(plan).isPresent()) {
+      lines.add(
+          "- It adds certificates and passwords to the empty Secrets, and creates the users. No node can start without them.");
+    }
     incomplete(plan, lines);
     return lines;
   }

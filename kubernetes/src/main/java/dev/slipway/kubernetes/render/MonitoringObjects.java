@@ -4,12 +4,15 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.MeshPlan;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.CompanionProgram;
 import dev.slipway.kubernetes.spi.Decoration;
 import dev.slipway.kubernetes.spi.MonitoringRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.kubernetes.spi.RenderContext;
+import dev.slipway.kubernetes.spi.WorkloadContribution.Mount;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -155,6 +158,7 @@ final class MonitoringObjects {
     labels.putAll(own.getLabels());
     Map<String, String> annotations = new TreeMap<>(own.getAnnotations());
     annotations.putAll(decoration.annotations());
+    credentials().ifPresent(secrets -> annotations.putAll(secrets.podAnnotations()));
     context
         .plan()
         .mesh()
@@ -180,8 +184,19 @@ final class MonitoringObjects {
         .build();
   }
 
+  /** Returns the Secrets of the cluster if the program connects to secured brokers. */
+  private Optional<CredentialSecrets> credentials() {
+    return SecurityPlan.of(context.plan())
+        .filter(security -> workload.role() == CompanionPlan.Role.LAG_EXPORTER)
+        .map(CredentialSecrets::new);
+  }
+
   private Container container() {
     List<VolumeMount> mounts = new ArrayList<>();
+    credentials()
+        .ifPresent(
+            secrets ->
+                mounts.add(Volumes.reading(CredentialSecrets.VOLUME, secrets.plan().folder())));
     if (!program.files().isEmpty()) {
       mounts.add(Volumes.reading(Volumes.CONFIG, CompanionProgram.FOLDER));
     }
@@ -211,6 +226,13 @@ final class MonitoringObjects {
 
   private List<Volume> volumes() {
     List<Volume> volumes = new ArrayList<>();
+    credentials()
+        .ifPresent(
+            secrets ->
+                volumes.add(
+                    Volumes.volume(
+                        CredentialSecrets.VOLUME,
+                        new Mount.Source.OfSecret(secrets.ofUser(SecurityPlan.LAG_EXPORTER)))));
     if (!program.files().isEmpty()) {
       volumes.add(Volumes.ofConfigMap(Volumes.CONFIG, workload.name()));
     }

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.render;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.RenderContext;
@@ -28,6 +29,8 @@ final class Volumes {
 
   static final String CONFIG = "config";
   private static final String SCRATCH = "scratch";
+
+  private static final Integer OWNER_AND_GROUP = Integer.parseInt("440", 8);
 
   private Volumes() {}
 
@@ -101,12 +104,13 @@ final class Volumes {
         .build();
   }
 
-  private static Volume volume(String name, Source source) {
+  static Volume volume(String name, Source source) {
     return source instanceof Source.OfSecret secret
         ? new VolumeBuilder()
             .withName(name)
             .withNewSecret()
             .withSecretName(secret.name())
+            .withDefaultMode(name.equals(CredentialSecrets.VOLUME) ? OWNER_AND_GROUP : null)
             .endSecret()
             .build()
         : ofConfigMap(name, ((Source.OfConfigMap) source).name());

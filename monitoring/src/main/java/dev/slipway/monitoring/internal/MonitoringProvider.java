@@ -8,8 +8,10 @@ import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.kubernetes.spi.CompanionProgram;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.MonitoringRenderer;
@@ -71,14 +73,26 @@ public final class MonitoringProvider implements MonitoringRenderer {
   }
 
   /**
-   * Returns the exporter for consumer lag. It uses the listener for clients inside the cluster.
+   * Returns the exporter for consumer lag. It uses the listener for clients inside the cluster. In
+   * a secured cluster it uses that of the brokers, which always accepts certificates.
    *
    * @see <a href="https://github.com/danielqsj/kafka_exporter#flags">kafka_exporter: flags</a>
    */
   private static CompanionProgram exporter(
       CompanionPlan workload, ConsumerLagSpec spec, RenderContext context) {
-    ListenerPlan clients = context.plan().listeners().get(0);
+    ListenerPlan clients =
+        SecurityPlan.of(context.plan()).isPresent()
+            ? context.plan().interBrokerListener()
+            : context.plan().listeners().get(0);
     List<String> arguments = new ArrayList<>();
+    if (clients.security() instanceof MutualTls tls) {
+      arguments.addAll(
+          List.of(
+              "--tls.enabled",
+              "--tls.ca-file=" + tls.authority(),
+              "--tls.cert-file=" + tls.folder() + "/user.crt",
+              "--tls.key-file=" + tls.folder() + "/user.key"));
+    }
     for (BrokerPlan broker : context.plan().brokers()) {
       arguments.add("--kafka.server=" + broker.listener(clients.kafkaName()).inCluster());
     }

@@ -172,21 +172,6 @@ public final class NodeProcess implements AutoCloseable {
         : request("remove-minimums", bootstrapServers, timeout, topics);
   }
 
-  /**
-   * Gives users exactly the permissions in a file. Returns the offset of the change in the
-   * metadata, which each broker applies later.
-   */
-  public CompletableFuture<String> setAcls(String bootstrapServers, Path file, Duration timeout) {
-    return connection
-        .query("set-acls", bootstrapServers, file.toString(), Long.toString(timeout.toMillis()))
-        .thenApply(answer -> answer.get(0));
-  }
-
-  /** Returns a future that completes when each broker in this JVM has applied a change. */
-  public CompletableFuture<@Nullable Void> awaitOffset(String offset, Duration timeout) {
-    return connection.request("await-offset", offset, Long.toString(timeout.toMillis()));
-  }
-
   /** Creates the topics of a {@link TopicsFile}. */
   public CompletableFuture<@Nullable Void> createTopics(
       String bootstrapServers, Path topicsFile, Duration timeout) {

@@ -8,23 +8,31 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.MetricsTarget;
-import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
+import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.Plaintext;
+import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.kubernetes.internal.credential.CredentialStore;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.forward.PortsInUseException;
+import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -47,14 +55,14 @@ import java.util.OptionalInt;
  * advertised addresses, and everything else through ports that the API server forwards. Forwarded
  * ports are opened when they are first needed, or by {@link #openNamedPorts}.
  */
-public final class KubernetesAccess implements Access, AutoCloseable {
+public final class KubernetesAccess implements Access, SecuredAccess, AutoCloseable {
   private static final Duration ANSWER = Duration.ofSeconds(3);
 
   private final TargetContext session;
   private volatile ClusterPlan plan;
   private final Map<String, BrokerForwarder> listeners = new HashMap<>();
   private final Map<Integer, PlainForwarder> servers = new HashMap<>();
-  private final Map<Integer, PlainForwarder> controllers = new HashMap<>();
+
   private final Map<Endpoint, PlainForwarder> existing = new HashMap<>();
   private final Map<PodPort, PlainForwarder> forwarded = new HashMap<>();
   private boolean closed;
@@ -76,7 +84,56 @@ public final class KubernetesAccess implements Access, AutoCloseable {
 
   /** Opens an admin client through the inter-broker listener. */
   public ClusterAdmin admin() {
-    return session.admins().open(endpoint(plan.listeners().get(1)));
+    return session.admins().open(endpoint(plan.interBrokerListener()));
+  }
+
+  /** Requests the status of the KRaft quorum from these controllers. */
+  public ControllerLook quorum(List<VoterPlan> voters, Duration limit) {
+    return ControllerLook.at(
+        voters, this::controller, as(MutualTls.ADMIN, plan.interBrokerListener()), limit);
+  }
+
+  @Override
+  public Optional<SecuredAccess> secured() {
+    return SecurityPlan.of(plan).map(security -> this);
+  }
+
+  @Override
+  public Endpoint broker(int id, ListenerPlan listener) {
+    return forwarded(
+        new PodPort(plan.brokers().get(id).name(), listener.port()),
+        0,
+        PodNames.namespace(plan, NodeRole.BROKER));
+  }
+
+  @Override
+  public ListenerSecurity as(String user, ListenerPlan listener) {
+    return listener.security() instanceof ListenerSecurity.Plaintext
+        ? listener.security()
+        : credentials(user).as(user, listener);
+  }
+
+  /** Reads the credentials of a user each time, since other deployments may renew them. */
+  private Credentials credentials(String user) {
+    Optional<SecurityPlan> security = SecurityPlan.of(plan);
+    if (security.isEmpty()) {
+      return Credentials.NONE;
+    }
+    Credentials stored = new CredentialStore(session.client(), security.get()).read(user);
+    return security.get().users().stream()
+        .filter(planned -> planned.name().equals(user))
+        .findFirst()
+        .flatMap(UserPlan::serviceAccount)
+        .map(
+            account ->
+                new ServiceAccountTokens(session.client())
+                    .request(account, SecurityPlan.audience(plan.spec())))
+        .map(token -> stored.with(Map.of(user + Credentials.TOKEN, token)))
+        .orElse(stored);
+  }
+
+  private Optional<ListenerPlan> listenerAt(int port) {
+    return plan.listeners().stream().filter(listener -> listener.port() == port).findFirst();
   }
 
   @Override
@@ -98,13 +155,12 @@ public final class KubernetesAccess implements Access, AutoCloseable {
     return plan.nodes().stream()
         .filter(node -> node.id() == voter.id())
         .findFirst()
-        .map(node -> controllers.computeIfAbsent(voter.id(), id -> open(node, voter)).endpoint());
-  }
-
-  private PlainForwarder open(NodePlan node, VoterPlan voter) {
-    requireOpen();
-    return PlainForwarder.open(
-        new PodPort(node.name(), voter.door().port()), dialer(plan.workloadOf(node.name()).role()));
+        .map(
+            node ->
+                forwarded(
+                    new PodPort(node.name(), voter.door().port()),
+                    0,
+                    PodNames.namespace(plan, NodeRole.BROKER)));
   }
 
   /**
@@ -272,7 +328,12 @@ public final class KubernetesAccess implements Access, AutoCloseable {
     PodPort requested = new PodPort(plan.brokers().get(broker).name(), port);
     Map<Integer, String> addresses = new HashMap<>();
     try (PlainForwarder way = PlainForwarder.open(requested, dialer(NodeRole.BROKER))) {
-      BrokerQuestion.advertised(way.endpoint(), ANSWER)
+      BrokerQuestion.advertised(
+              way.endpoint(),
+              listenerAt(port)
+                  .map(listener -> as(MutualTls.ADMIN, listener))
+                  .orElseGet(ListenerSecurity.Plaintext::new),
+              ANSWER)
           .forEach((id, address) -> addresses.put(id, address.toString()));
     } catch (IOException silent) {
       addresses.clear();
@@ -297,18 +358,24 @@ public final class KubernetesAccess implements Access, AutoCloseable {
     return planned;
   }
 
+  /**
+   * Returns the addresses at which this JVM reaches a listener, with the credentials of Slipway.
+   */
+  public Door endpoint(ListenerPlan listener) {
+    return new Door(listener.kafkaName(), as(MutualTls.ADMIN, listener), addresses(listener));
+  }
+
   /** Returns the addresses at which this JVM reaches a listener. */
-  public synchronized Door endpoint(ListenerPlan listener) {
+  public synchronized List<Endpoint> addresses(ListenerPlan listener) {
     if (listener.opensOutside()) {
-      AdvertisedAddresses addresses = AdvertisedAddresses.of(session.client(), plan, listener);
-      return new Door(
-          listener.kafkaName(),
-          listener.security(),
-          plan.brokers().stream().map(addresses::of).toList());
+      return plan.brokers().stream()
+          .map(AdvertisedAddresses.of(session.client(), plan, listener)::of)
+          .toList();
     }
     return listeners
         .computeIfAbsent(listener.kafkaName(), unopened -> open(listener, Map.of()))
-        .door();
+        .door()
+        .brokers();
   }
 
   /**
@@ -394,6 +461,9 @@ public final class KubernetesAccess implements Access, AutoCloseable {
     String brokers = plan.workload(NodeRole.BROKER).orElseThrow().name();
     return BrokerForwarder.open(
             listener.kafkaName(), listener.security(), targets, ports, dialer(NodeRole.BROKER))
+        .withTls(
+            () -> listenerAt(listener.port()).orElse(listener).security().encrypts(),
+            this::credentials)
         .withAddedBrokers(id -> new PodPort(brokers + "-" + id, listener.port()));
   }
 
@@ -412,12 +482,12 @@ public final class KubernetesAccess implements Access, AutoCloseable {
     closed = true;
     listeners.values().forEach(BrokerForwarder::close);
     servers.values().forEach(PlainForwarder::close);
-    controllers.values().forEach(PlainForwarder::close);
+
     existing.values().forEach(PlainForwarder::close);
     forwarded.values().forEach(PlainForwarder::close);
     listeners.clear();
     servers.clear();
-    controllers.clear();
+
     existing.clear();
     forwarded.clear();
   }

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.kubernetes.change.Changes.Change;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -9,9 +11,20 @@ import java.util.Map;
  * @param addresses the advertised addresses that differ, by broker id
  * @param settings the values of running brokers that differ from their files, by setting
  * @param topics the differences between topics and the plan, by topic
+ * @param credentials the Secrets and Certificates that are outdated
+ * @param security the users and the certificates of running brokers that differ from the plan
  */
 public record ConfigurationDrift(
-    Map<Integer, String> addresses, Map<String, String> settings, Map<String, String> topics) {
+    Map<Integer, String> addresses,
+    Map<String, String> settings,
+    Map<String, String> topics,
+    List<Change> credentials,
+    List<Change> security) {
   public static final ConfigurationDrift NONE =
       new ConfigurationDrift(Map.of(), Map.of(), Map.of());
+
+  public ConfigurationDrift(
+      Map<Integer, String> addresses, Map<String, String> settings, Map<String, String> topics) {
+    this(addresses, settings, topics, List.of(), List.of());
+  }
 }

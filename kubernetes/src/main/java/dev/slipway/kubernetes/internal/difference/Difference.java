@@ -7,6 +7,7 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -17,6 +18,7 @@ import dev.slipway.kubernetes.internal.setting.SettingChanges;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.LinkedHashMap;
@@ -97,6 +99,9 @@ public record Difference(
     }
     if (object instanceof Service) {
       return Ownership.isAlias(object) ? Kind.ALIASES : Kind.SERVICES;
+    }
+    if (object instanceof Secret secret && CredentialSecrets.isOne(secret)) {
+      return Kind.CREDENTIALS;
     }
     if (Ownership.isMonitoring(object)) {
       return Kind.COMPANIONS;

@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.planning.SecurityMigration;
 import dev.slipway.kubernetes.internal.planning.Upgrade;
 import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
 import dev.slipway.kubernetes.internal.preflight.TerminatingObjects;
@@ -21,6 +22,7 @@ import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.internal.step.MeshTransition;
 import dev.slipway.kubernetes.internal.step.Rollout;
+import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -84,16 +86,21 @@ public final class ClusterDeployer {
       if (!TerminatingObjects.areAmong(difference)) {
         preconditions.requirePossible(difference);
       }
+      Difference drifted = difference.with(context.listeners().drift(difference));
       Changes changes =
           DeploymentSteps.changes(
-              difference
-                  .with(context.listeners().drift(difference))
+              SecurityUpdater.of(context.client(), stage.plan(), context.tracker())
+                  .map(security -> security.compare(drifted, target))
+                  .orElse(drifted)
                   .refusing(preconditions.refusedChanges(difference))
                   .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
                   .refusing(context.applier().withoutNamespace(difference.objects().keySet())));
       ClusterSpec first = stage.plan().spec();
       return ZooKeeperResizer.inStages(
-          Upgrade.inTwoStages(changes, first, stage.goal()), first, stage.goal());
+          SecurityMigration.inStages(
+              Upgrade.inTwoStages(changes, first, stage.goal()), first, stage.goal()),
+          first,
+          stage.goal());
     }
   }
 
@@ -112,7 +119,7 @@ public final class ClusterDeployer {
         }
         requireTime();
         if (complete && !stage.isLast()) {
-          reportNextStage(stage);
+          beginNextStage(stage);
           stage = planner.after(stage);
         } else {
           stage = planner.again(stage);
@@ -192,8 +199,15 @@ public final class ClusterDeployer {
     }
   }
 
-  private void reportNextStage(DesiredState completed) {
-    if (completed.changesOnlyServers()) {
+  /** Reports a completed stage. Each stage between plaintext and TLS has the whole time limit. */
+  private void beginNextStage(DesiredState completed) {
+    int security = SecurityMigration.stage(completed.plan().spec());
+    if (security != SecurityMigration.stage(completed.goal())) {
+      context
+          .tracker()
+          .report("security", "stage " + security + " between plaintext and TLS is complete");
+      context.tracker().beginAnew();
+    } else if (completed.changesOnlyServers()) {
       context
           .tracker()
           .report("servers", "ZooKeeper has " + completed.plan().servers().size() + " servers now");

@@ -22,6 +22,7 @@ import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.step.BrokerConfigurator;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
+import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -49,12 +50,18 @@ record ConvergenceCheck(DeployContext context, KubernetesAccess access, Differen
     return DeploymentSteps.changes(difference).isEmpty()
         && isSettled(access.plan())
         && podsServe(access.plan())
+        && security().map(security -> security.credentialChanges().isEmpty()).orElse(true)
         && brokersMatch();
+  }
+
+  private Optional<SecurityUpdater> security() {
+    return SecurityUpdater.of(context.client(), access.plan(), context.tracker());
   }
 
   private boolean isSettled(ClusterPlan plan) {
     DeploymentAnnotations notes = new DeploymentAnnotations(context.client(), plan);
     return !plan.awaitsAddresses()
+        && plan.spec().security().map(security -> security.migrationStage() == 0).orElse(true)
         && !(plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers())
         && !notes.haveAny(INCOMPLETE)
         && notes.read(AnnotationKey.SERVERS).size() <= 1
@@ -100,6 +107,7 @@ record ConvergenceCheck(DeployContext context, KubernetesAccess access, Differen
     ClusterPlan plan = access.plan();
     return admin.whyNotComplete(plan.brokers().size()).isEmpty()
         && controllersMatch(plan)
+        && security().map(security -> security.brokerChanges(access, admin).isEmpty()).orElse(true)
         && new DynamicListeners(access, admin, context.tracker()).areAsPlanned()
         && new DynamicBrokerConfigs(plan, admin, context.tracker())
             .others(difference.settings().after())
@@ -114,7 +122,7 @@ record ConvergenceCheck(DeployContext context, KubernetesAccess access, Differen
     if (!(plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.canChange())) {
       return true;
     }
-    ControllerLook status = ControllerLook.at(plan.voters(), access::controller, RESPONSE);
+    ControllerLook status = access.quorum(plan.voters(), RESPONSE);
     return status.leader().isPresent()
         && status.others().isEmpty()
         && status.strangers().isEmpty()

@@ -1,12 +1,14 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
@@ -113,6 +115,11 @@ final class Preconditions {
     UnsupportedChanges.check(difference, planner.spec());
     RetainedVolumeCheck.check(difference.rendered(), difference.observed());
     RetainedVolumeCheck.checkRestart(difference);
+    SecurityPlan.of(difference.rendered().plan())
+        .ifPresent(
+            security ->
+                new CredentialSources(session.client(), security)
+                    .requirePossible(difference.observed()));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.forward;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.Access;
+import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.stream.Dialer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +14,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * one of these ports receive only such ports as broker addresses, whatever the brokers advertise.
  * So they never need to resolve or reach an advertised address.
  *
- * <p>The brokers offer only the protocol versions that can be forwarded, and no share groups. The
- * listener must not use TLS. Brokers may stop and come back. Connections of their clients are
- * closed in the meantime, as with a direct connection.
+ * <p>The brokers offer only the protocol versions that can be forwarded, and no share groups.
+ * Brokers may stop and come back. Connections of their clients are closed in the meantime, as with
+ * a direct connection.
  *
  * <p>Each connection uses two threads and one stream.
  */
@@ -41,6 +45,7 @@ public final class BrokerForwarder implements AutoCloseable {
 
   private @Nullable IntFunction<PodPort> later;
   private boolean closed;
+  private volatile UnaryOperator<ProxyProtocol> encryption = UnaryOperator.identity();
 
   private BrokerForwarder(
       String listener,
@@ -116,7 +121,19 @@ public final class BrokerForwarder implements AutoCloseable {
   }
 
   private void start(LocalPort localPort) {
-    localPort.start(() -> new KafkaProxy(answers));
+    localPort.start(() -> encryption.apply(new KafkaProxy(answers)));
+  }
+
+  /**
+   * Enables forwarding of a listener with TLS.
+   *
+   * @param usesTls checks for each connection whether the listener uses TLS at the moment
+   * @param credentials reads the current credentials of a user
+   */
+  public BrokerForwarder withTls(
+      BooleanSupplier usesTls, Function<String, Credentials> credentials) {
+    encryption = proxy -> usesTls.getAsBoolean() ? new TlsProxy(proxy, credentials) : proxy;
+    return this;
   }
 
   /**

@@ -54,6 +54,20 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
   // ApiVersions, version 0: size 10, key 18, version 0, correlation 0, no client id.
   public static final String API_VERSIONS = "\\0\\0\\0\\012\\0\\022\\0\\0\\0\\0\\0\\0\\377\\377";
 
+  /**
+   * The first message of a TLS handshake, as escapes for printf. Brokers log each plaintext request
+   * at a port with TLS, but not a handshake that ends early.
+   */
+  private static final String CLIENT_HELLO =
+      ("1603010043" // record of 67 bytes
+              + "0100003f0303" // ClientHello of TLS 1.2
+              + "00".repeat(33) // random bytes, no session
+              + "0004c02bc02f0100" // ECDHE with ECDSA or RSA, no compression
+              + "0012000a000400020017" // extensions: the curve P-256
+              + "000d0006000404030401" // signatures with SHA-256
+          )
+          .replaceAll("..", "\\\\x$0");
+
   private final Workload workload;
   private final boolean readsNodeAddress;
   private final Optional<StartScript> script;
@@ -218,12 +232,13 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
 
   /**
    * Returns a probe for brokers. The response begins with its size, which is below 16 MiB, so the
-   * first byte is zero.
+   * first byte is zero. The header of a TLS response has such a byte, too.
    */
-  private static String answers(int clientPort) {
+  private String answers(int clientPort) {
+    boolean tls = workload.cluster().listeners().get(0).security().encrypts();
     return ImageEntrypoint.connect(clientPort)
         + "; printf '"
-        + API_VERSIONS
+        + (tls ? CLIENT_HELLO : API_VERSIONS)
         + "' >&3; why='it does not answer'; IFS= read -r -d '' -t 3 zero <&3";
   }
 

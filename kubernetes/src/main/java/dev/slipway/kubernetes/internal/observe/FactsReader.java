@@ -88,6 +88,9 @@ public final class FactsReader {
     running.spec().ifPresent(facts::deployed);
     running.protocol().ifPresent(facts::metadataProtocol);
     facts.zookeeperServers(running.servers());
+    spec.security()
+        .flatMap(security -> new ServiceAccountTokens(client).issuer())
+        .ifPresent(facts::tokenIssuer);
     ids.of(spec, running)
         .ifPresent(known -> facts.clusterId(known.id()).quorumMembers(known.members()));
     Map<String, Integer> ports = new TreeMap<>();

@@ -8,11 +8,13 @@ import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.spi.RenderContext;
+import java.util.function.IntBinaryOperator;
 
 /**
  * Plans the stages of a deployment. An upgrade of Kafka with ZooKeeper takes {@linkplain Upgrade
  * two stages}, and a change of the number of ZooKeeper servers {@linkplain ZooKeeperResizer one per
- * server}. Each plan is made from the present facts of the cluster.
+ * server}. A change between plaintext and TLS takes {@linkplain SecurityMigration five}. Each plan
+ * is made from the present facts of the cluster.
  */
 public final class DeploymentPlanner {
   private final ClusterSpec spec;
@@ -20,7 +22,11 @@ public final class DeploymentPlanner {
   private final FactsReader reader;
 
   public DeploymentPlanner(ClusterSpec spec, TargetContext target) {
-    this.spec = spec;
+    // The specification of an attached cluster may have the stage of an interrupted migration.
+    this.spec =
+        spec.security().isPresent()
+            ? spec.toBuilder().security(security -> security.migrationStage(0)).build()
+            : spec;
     this.target = target;
     this.reader = new FactsReader(target);
   }
@@ -31,26 +37,46 @@ public final class DeploymentPlanner {
 
   /** Plans the first stage. */
   public DesiredState first() {
-    return plan(false);
+    return plan(false, SecurityMigration::first);
   }
 
   /** Plans a stage again with the present facts. */
   public DesiredState again(DesiredState stage) {
-    return plan(stage.newProtocol());
+    return plan(
+        stage.newProtocol(),
+        (deployed, goal) ->
+            SecurityMigration.again(SecurityMigration.stage(stage.plan().spec()), deployed, goal));
   }
 
   /** Plans the stage that follows a completed one. */
   public DesiredState after(DesiredState stage) {
-    return plan(stage.newProtocol() || !stage.changesOnlyServers());
+    return plan(
+        stage.newProtocol() || !stage.changesOnlyServers(),
+        (deployed, goal) ->
+            deployed == SecurityMigration.stage(stage.plan().spec())
+                ? SecurityMigration.after(deployed, goal)
+                : SecurityMigration.first(deployed, goal));
   }
 
-  private DesiredState plan(boolean newProtocol) {
+  private DesiredState plan(boolean newProtocol, IntBinaryOperator securityStage) {
     KubernetesFacts facts = facts(spec);
     ClusterSpec goal =
         target.options().transition().holdsBeforeFinalizing()
             ? Upgrade.firstStage(spec, facts.deployed())
             : spec;
-    ClusterSpec next = ZooKeeperResizer.next(goal, facts);
+    ClusterSpec next =
+        ZooKeeperResizer.next(
+            facts
+                .deployed()
+                .map(
+                    deployed ->
+                        SecurityMigration.at(
+                            securityStage.applyAsInt(
+                                SecurityMigration.stage(deployed), SecurityMigration.stage(goal)),
+                            goal,
+                            deployed))
+                .orElse(goal),
+            facts);
     RenderedPlan rendered =
         render(
             Planner.plan(newProtocol ? next : Upgrade.firstStage(next, facts.deployed()), facts));

@@ -19,8 +19,7 @@ record ControllerRestartPolicy(Supplier<ControllerLook> status) implements Resta
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
   static ControllerRestartPolicy of(KubernetesAccess access) {
-    return new ControllerRestartPolicy(
-        () -> ControllerLook.at(access.plan().voters(), access::controller, ANSWER));
+    return new ControllerRestartPolicy(() -> access.quorum(access.plan().voters(), ANSWER));
   }
 
   @Override

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * object. They have a field manager of their own, so a deployment doesn't delete them.
  */
 public final class DeploymentAnnotations {
-  static final String FIELD_MANAGER = Ownership.FIELD_MANAGER + "-notes";
+  public static final String FIELD_MANAGER = Ownership.FIELD_MANAGER + "-notes";
 
   private final Resource<ConfigMap> owner;
 
@@ -74,6 +74,8 @@ public final class DeploymentAnnotations {
     /** The topic settings that still have to be deleted, as {@code topic/setting}. */
     TOPIC_SETTINGS("slipway.dev/topic-settings-to-forget"),
 
+    /** The principals of users that a specification has had, and whose ACLs may still exist. */
+    PRINCIPALS("slipway.dev/principals"),
     /** The version of Kafka whose features the cluster uses, such as {@code 4.3}. */
     FEATURES("slipway.dev/features-of");
 

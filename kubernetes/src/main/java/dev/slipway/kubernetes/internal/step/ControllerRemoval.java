@@ -54,7 +54,7 @@ public record ControllerRemoval(ClusterPlan plan, List<String> pods) {
   }
 
   private boolean haveLeft(KubernetesAccess access) {
-    ControllerLook status = ControllerLook.at(plan.voters(), access::controller, ANSWER);
+    ControllerLook status = access.quorum(plan.voters(), ANSWER);
     return status.leader().isPresent() && status.others().isEmpty();
   }
 

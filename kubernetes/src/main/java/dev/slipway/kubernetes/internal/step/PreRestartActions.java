@@ -89,7 +89,7 @@ public record PreRestartActions(
     if (!(plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.canChange())) {
       return false;
     }
-    ControllerLook status = ControllerLook.at(plan.voters(), access::controller, ANSWER);
+    ControllerLook status = access.quorum(plan.voters(), ANSWER);
     return !status.strangers().isEmpty() || !status.behind().isEmpty();
   }
 

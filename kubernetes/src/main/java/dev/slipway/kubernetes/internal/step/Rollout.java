@@ -1,11 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One pass through the {@linkplain DeploymentSteps steps}, with the state that they share. */
@@ -20,6 +22,7 @@ public final class Rollout implements AutoCloseable {
   private DeploymentStep current = DeploymentSteps.ALL.get(0);
   private @Nullable PodOperations pods;
   private boolean formerListeners;
+  private Credentials formerCredentials = Credentials.NONE;
 
   /**
    * Creates the pass.
@@ -117,6 +120,21 @@ public final class Rollout implements AutoCloseable {
 
   void setFormerListeners(boolean formerListeners) {
     this.formerListeners = formerListeners;
+  }
+
+  Optional<SecurityUpdater> security() {
+    return SecurityUpdater.of(context.client(), plan(), context.tracker());
+  }
+
+  /**
+   * Returns the credentials before this pass, which are restored if a broker refuses a certificate.
+   */
+  Credentials formerCredentials() {
+    return formerCredentials;
+  }
+
+  void setFormerCredentials(Credentials formerCredentials) {
+    this.formerCredentials = formerCredentials;
   }
 
   @Override

@@ -93,6 +93,13 @@ final class ForeignZnodes {
     // With SASL, which the servers here do not use, the client looks up the host name of each
     // address.
     config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
+    // The servers of a secured cluster have set this property, and those with their certificates.
+    if (Boolean.getBoolean("zookeeper.enforce.auth.enabled")) {
+      config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+      config.setProperty(
+          ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET,
+          "org.apache.zookeeper.ClientCnxnSocketNetty");
+    }
     ZooKeeper client =
         new ZooKeeper(connect, Math.toIntExact(SESSION.toMillis()), event -> {}, config);
     try {

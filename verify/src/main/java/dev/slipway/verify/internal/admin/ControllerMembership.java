@@ -1,12 +1,15 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -89,6 +92,50 @@ final class ControllerMembership {
     }
   }
 
+  /**
+   * Adds each follower again for which the quorum lacks the address of a listener. A follower of
+   * Kafka 3.9 sends new addresses only if no fetch request is open when a timer expires. A leader
+   * stores its own.
+   */
+  void ensureListeners(Map<String, Integer> ports) throws ExecutionException, TimeoutException {
+    for (VoterPlan voter : wanted) {
+      Set<RaftVoterEndpoint> endpoints = new HashSet<>();
+      ports.forEach(
+          (name, port) -> endpoints.add(new RaftVoterEndpoint(name, voter.door().host(), port)));
+      while (!hasOrRequests(voter, endpoints)) {
+        if (!deadline.again()) {
+          throw new TimeoutException("the quorum lacks " + endpoints);
+        }
+      }
+    }
+  }
+
+  /** Checks whether a voter has these addresses, and otherwise requests the next change. */
+  private boolean hasOrRequests(VoterPlan voter, Set<RaftVoterEndpoint> endpoints)
+      throws ExecutionException, TimeoutException {
+    QuorumInfo quorum = KafkaAdmin.answer(admin.describeMetadataQuorum().quorumInfo());
+    Optional<ReplicaState> member = of(quorum.voters(), voter);
+    Optional<ReplicaState> observer = of(quorum.observers(), voter);
+    QuorumInfo.Node node = quorum.nodes().get(voter.id());
+    if (member.isPresent()
+        && node != null
+        && ports(node.endpoints()).containsAll(ports(endpoints))) {
+      return true;
+    }
+    if (member.isPresent() && voter.id() != quorum.leaderId()) {
+      leave(member.get());
+    } else if (member.isEmpty() && observer.isPresent()) {
+      requested(
+          admin.addRaftVoter(voter.id(), observer.get().replicaDirectoryId(), endpoints).all(),
+          voter.id() + " joined");
+    }
+    return false;
+  }
+
+  private static List<Integer> ports(Collection<RaftVoterEndpoint> endpoints) {
+    return endpoints.stream().map(RaftVoterEndpoint::port).toList();
+  }
+
   private boolean mustBeRemoved(ReplicaState member, QuorumInfo quorum) {
     return wanted.stream()
         .filter(voter -> voter.id() == member.replicaId())
@@ -133,7 +180,12 @@ final class ControllerMembership {
   private Optional<String> join(VoterPlan voter, ReplicaState copying)
       throws ExecutionException, TimeoutException {
     RaftVoterEndpoint endpoint =
-        new RaftVoterEndpoint(LISTENER, voter.door().host(), voter.door().port());
+        new RaftVoterEndpoint(
+            voter.door().port() == SecurityPlan.MIGRATION_CONTROLLER_PORT
+                ? SecurityPlan.MIGRATION_CONTROLLER
+                : LISTENER,
+            voter.door().host(),
+            voter.door().port());
     return requested(
         admin.addRaftVoter(voter.id(), copying.replicaDirectoryId(), Set.of(endpoint)).all(),
         voter.id() + " joined");

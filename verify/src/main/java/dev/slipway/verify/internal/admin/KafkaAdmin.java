@@ -5,9 +5,11 @@ import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -323,6 +325,37 @@ public final class KafkaAdmin implements ClusterAdmin {
   }
 
   @Override
+  public void ensureMemberListeners(
+      List<VoterPlan> members, Map<String, Integer> listeners, Duration timeout) {
+    try {
+      new ControllerMembership(admin, members, timeout).ensureListeners(listeners);
+    } catch (ExecutionException | TimeoutException e) {
+      throw failure(e);
+    } catch (LinkageError e) {
+      throw new IllegalStateException(
+          "changing the listeners of controllers requires kafka-clients 3.9 or later", e);
+    }
+  }
+
+  @Override
+  public Map<String, String> userDifferences(UserUpdate users) {
+    try {
+      return new UserSynchronizer(admin, users).differences();
+    } catch (ExecutionException | TimeoutException | IOException e) {
+      throw failure(e);
+    }
+  }
+
+  @Override
+  public void ensureUsers(UserUpdate users, Duration timeout) {
+    try {
+      new UserSynchronizer(admin, users).ensure(Deadline.in(timeout));
+    } catch (ExecutionException | TimeoutException | IOException e) {
+      throw failure(e);
+    }
+  }
+
+  @Override
   public ReplicaAdmin replicas() {
     return replicas;
   }
@@ -339,7 +372,9 @@ public final class KafkaAdmin implements ClusterAdmin {
    * Returns the exception for a failed request. Its type shows whether the request can be repeated.
    */
   static IllegalStateException failure(Exception cause) {
-    return cause instanceof TimeoutException || cause.getCause() instanceof RetriableException
+    return cause instanceof TimeoutException
+            || cause instanceof IOException
+            || cause.getCause() instanceof RetriableException
         ? new BrokersUnavailableException(unanswered(cause), cause)
         : new IllegalStateException(unanswered(cause), cause);
   }

@@ -4,7 +4,6 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -34,9 +33,6 @@ public interface AddressScheme {
 
   /** Returns the folder for the data of a node. */
   String dataFolder(NodeRole role, int ordinal);
-
-  /** Returns the security protocol of all listeners. */
-  ListenerSecurity security();
 
   /** Returns the source of the addresses inside of the cluster. */
   AddressSource source();

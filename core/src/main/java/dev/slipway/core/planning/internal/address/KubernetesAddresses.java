@@ -3,11 +3,12 @@ package dev.slipway.core.planning.internal.address;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ResourceNames;
+import dev.slipway.core.planning.internal.input.SecurityStage;
 import java.util.Optional;
 
 /**
@@ -23,10 +24,15 @@ public final class KubernetesAddresses implements AddressScheme {
   private final ResourceNames names;
   private final String domain;
   private final NodeRole controllers;
+  private final int controllerPort;
 
   KubernetesAddresses(PlanningContext inputs, KubernetesFacts facts) {
     this.names = inputs.names();
     this.domain = facts.clusterDomain();
+    this.controllerPort =
+        SecurityStage.of(inputs).usesTemporaryListeners()
+            ? SecurityPlan.MIGRATION_CONTROLLER_PORT
+            : KubernetesPorts.CONTROLLER;
     this.controllers = inputs.kraft().isPresent() ? NodeRole.CONTROLLER : NodeRole.BROKER;
   }
 
@@ -47,22 +53,17 @@ public final class KubernetesAddresses implements AddressScheme {
 
   @Override
   public Endpoint controller(int ordinal) {
-    return new Endpoint(host(controllers, ordinal), KubernetesPorts.CONTROLLER);
+    return new Endpoint(host(controllers, ordinal), controllerPort);
   }
 
   @Override
   public Optional<Endpoint> controllers() {
-    return Optional.of(new Endpoint(service(controllers), KubernetesPorts.CONTROLLER));
+    return Optional.of(new Endpoint(service(controllers), controllerPort));
   }
 
   @Override
   public String dataFolder(NodeRole role, int ordinal) {
     return role == NodeRole.ZOOKEEPER ? ZOOKEEPER_DATA : KAFKA_DATA;
-  }
-
-  @Override
-  public ListenerSecurity security() {
-    return new ListenerSecurity.Plaintext();
   }
 
   @Override

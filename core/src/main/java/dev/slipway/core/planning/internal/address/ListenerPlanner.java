@@ -7,8 +7,11 @@ import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
+import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
+import dev.slipway.core.planning.internal.input.SecurityStage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,8 +46,15 @@ public final class ListenerPlanner {
 
   public List<ListenerPlan> listeners() {
     List<ListenerPlan> listeners = new ArrayList<>();
-    listeners.add(inside("client", portOf(CLIENT), ListenerPlan.Audience.CLIENTS));
-    listeners.add(inside("internal", portOf(INTERNAL), ListenerPlan.Audience.BROKERS));
+    ListenerProtocols protocols = new ListenerProtocols(inputs);
+    listeners.add(
+        inside(
+            ListenerProtocols.CLIENT,
+            portOf(CLIENT),
+            ListenerPlan.Audience.CLIENTS,
+            protocols.of(ListenerProtocols.CLIENT)));
+    listeners.add(
+        inside("internal", portOf(INTERNAL), ListenerPlan.Audience.BROKERS, protocols.ofNodes()));
     List<Integer> ports = externalPorts();
     List<ListenerSpec> external = inputs.spec().listeners();
     ListenerAllocator allocator = new ListenerAllocator(inputs, addresses);
@@ -63,7 +73,15 @@ public final class ListenerPlanner {
                       FIRST_EXTERNAL + i,
                       ports.get(i),
                       inputs.needs().needs().get(i))),
-              addresses.security()));
+              protocols.of(listener.name())));
+    }
+    if (SecurityStage.of(inputs).hasTemporaryListeners()) {
+      listeners.add(
+          inside(
+              SecurityStage.TEMPORARY_LISTENER,
+              KubernetesPorts.MIGRATION,
+              ListenerPlan.Audience.BROKERS,
+              protocols.mutualTls()));
     }
     return listeners;
   }
@@ -81,6 +99,12 @@ public final class ListenerPlanner {
               .orElseGet(() -> inside(broker, place, listener)));
     }
     return endpoints;
+  }
+
+  /** Returns the listener at which brokers connect to each other. */
+  public static ListenerPlan interBroker(PlanningContext inputs, List<ListenerPlan> listeners) {
+    return listeners.get(
+        SecurityStage.of(inputs).usesTemporaryListeners() ? listeners.size() - 1 : INTERNAL);
   }
 
   static String kafkaName(String name) {
@@ -141,15 +165,10 @@ public final class ListenerPlanner {
         : inputs.spec().kafka().internalPort();
   }
 
-  private ListenerPlan inside(String name, int port, ListenerPlan.Audience audience) {
+  private ListenerPlan inside(
+      String name, int port, ListenerPlan.Audience audience, ListenerSecurity security) {
     return new ListenerPlan(
-        name,
-        kafkaName(name),
-        port,
-        audience,
-        Optional.empty(),
-        Optional.empty(),
-        addresses.security());
+        name, kafkaName(name), port, audience, Optional.empty(), Optional.empty(), security);
   }
 
   private ListenerEndpoints inside(int broker, int index, ListenerPlan listener) {

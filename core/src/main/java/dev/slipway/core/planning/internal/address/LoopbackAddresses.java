@@ -4,7 +4,6 @@ import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ResourceNames;
@@ -19,7 +18,7 @@ public final class LoopbackAddresses implements AddressScheme {
 
   private final ResourceNames names;
   private final LoopbackFacts facts;
-  private final boolean isSecured;
+
   private final int firstBrokerPort;
   private final int firstControllerPort;
   private final List<Integer> chosenPorts = new ArrayList<>();
@@ -27,7 +26,7 @@ public final class LoopbackAddresses implements AddressScheme {
   LoopbackAddresses(PlanningContext inputs, LoopbackFacts facts) {
     this.names = inputs.names();
     this.facts = facts;
-    this.isSecured = inputs.security().isPresent();
+
     int needed = LoopbackFacts.portsNeeded(inputs.spec());
     if (facts.ports().size() < needed) {
       throw new IllegalArgumentException(
@@ -77,13 +76,6 @@ public final class LoopbackAddresses implements AddressScheme {
   @Override
   public String dataFolder(NodeRole role, int ordinal) {
     return facts.folder() + "/" + names.node(role, ordinal) + "/data";
-  }
-
-  @Override
-  public ListenerSecurity security() {
-    return isSecured
-        ? new ListenerSecurity.MutualTls(facts.folder() + "/tls")
-        : new ListenerSecurity.Plaintext();
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.quorum.Quorum;
@@ -31,11 +32,15 @@ public final class Checks {
     MaskedSecretChecks.run(inputs, problems);
     SecuritySettingChecks.run(inputs, problems);
     ListenerSecurityChecks.run(inputs, problems);
-    SecurityChecks.run(inputs, problems);
+    SecurityChecks.run(inputs, listeners, problems);
+    UserChecks.run(inputs, listeners, problems);
     ReplicationChecks.run(inputs, brokers, problems);
     TopicChecks.run(inputs, problems);
-    PortChecks.run(inputs, listeners, brokers, problems);
-    AdvertisedChecks.run(inputs, listeners, brokers, problems);
+    // The temporary listener of a migration comes last, and isn't part of the specification.
+    List<ListenerPlan> specified =
+        listeners.subList(0, ListenerPlanner.FIRST_EXTERNAL + inputs.spec().listeners().size());
+    PortChecks.run(inputs, specified, brokers, problems);
+    AdvertisedChecks.run(inputs, specified, brokers, problems);
     NodeAddressingChecks.run(inputs, problems);
     MeshChecks.run(inputs, listeners, problems);
     MonitoringChecks.run(inputs, problems);

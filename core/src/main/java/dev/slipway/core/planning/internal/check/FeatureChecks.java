@@ -12,6 +12,7 @@ import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.VersionedSpec;
+import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
@@ -63,7 +64,9 @@ public final class FeatureChecks {
         "namespaces",
         spec.namespaces(),
         NamespacesSpec.single(spec.name()));
-    add(requested, Feature.CLIENTS, "clients", spec.clients(), List.of());
+    if (!new ListenerProtocols(inputs).acceptTokens()) {
+      add(requested, Feature.CLIENTS, "clients", spec.clients(), List.of());
+    }
     ports(requested, spec);
     add(requested, Feature.METADATA, "labels", spec.labels(), Map.of());
     add(requested, Feature.METADATA, "annotations", spec.annotations(), Map.of());

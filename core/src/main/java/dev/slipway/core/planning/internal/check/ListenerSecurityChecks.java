@@ -1,6 +1,5 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
@@ -22,11 +21,7 @@ final class ListenerSecurityChecks {
     if (inputs.security().isPresent()) {
       return;
     }
-    String fix =
-        "leave it out, and "
-            + (inputs.facts() instanceof KubernetesFacts
-                ? "encrypt the traffic with a service mesh"
-                : "use secured(...)");
+    String fix = "leave it out, and use secured(...)";
     check("kafka.settings", inputs.spec().kafka().settings(), fix, problems);
     inputs
         .kraft()

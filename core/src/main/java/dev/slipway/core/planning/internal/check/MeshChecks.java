@@ -11,6 +11,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
+import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.quorum.WorkloadPlanner;
@@ -46,7 +47,9 @@ public final class MeshChecks {
 
   private void withoutMesh() {
     ClusterSpec spec = inputs.spec();
-    if (!spec.clients().isEmpty() && inputs.facts() instanceof KubernetesFacts) {
+    if (!spec.clients().isEmpty()
+        && inputs.facts() instanceof KubernetesFacts
+        && !new ListenerProtocols(inputs).acceptTokens()) {
       problems.warning(
           ProblemCode.CLIENTS_UNENFORCED,
           "clients",
@@ -76,7 +79,9 @@ public final class MeshChecks {
     }
     List<ListenerPlan> bypassing =
         external.stream().filter(listener -> !listener.forwarded()).toList();
-    bypassing.forEach(listener -> externalClients(mesh, rules, listener));
+    bypassing.stream()
+        .filter(listener -> !listener.security().encrypts())
+        .forEach(listener -> externalClients(mesh, rules, listener));
     rules
         .mostExcludedPorts()
         .ifPresent(

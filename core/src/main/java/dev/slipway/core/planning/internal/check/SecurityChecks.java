@@ -1,55 +1,235 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ExistingZooKeeper;
+import dev.slipway.core.model.ListenerSecuritySpec;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.planning.internal.input.KubernetesPorts;
+import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
+import dev.slipway.core.planning.internal.input.SecurityStage;
+import dev.slipway.core.planning.internal.input.Version;
 import dev.slipway.core.problem.ProblemCode;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** Checks the users of a secured cluster, and that its metadata is protected, too. */
-final class SecurityChecks {
-  private static final Set<String> RESERVED = Set.of(MutualTls.ADMIN, MutualTls.NODES);
+/** Checks the listeners of a secured cluster, and that its metadata is protected, too. */
+public final class SecurityChecks {
+  /**
+   * The first version of ZooKeeper that can refuse clients without a certificate at a port with
+   * status commands.
+   */
+  private static final Version FIRST_ZOOKEEPER = new Version(3, 7, 0);
 
-  private SecurityChecks() {}
+  /** The paths that Kafka finds by a URL. It doesn't decode escaped characters. */
+  private static final Pattern URL_PATH = Pattern.compile("[\\p{L}\\p{N}_./:\\\\~+@=-]+");
 
-  static void run(PlanningContext inputs, ProblemList problems) {
-    inputs
-        .security()
-        .ifPresent(
-            security -> {
-              if (inputs.controllers() == 0) {
-                problems.error(
-                    ProblemCode.SECURITY_WITHOUT_KRAFT,
-                    "security",
-                    inputs.spec().quorum(),
-                    "kraft(...): every client that reaches ZooKeeper can change all permissions",
-                    "use kraft(...) instead of zookeeper(...)");
-              }
-              users(security, problems);
-            });
+  private final PlanningContext inputs;
+  private final SecuritySpec security;
+  private final ListenerProtocols protocols;
+  private final ProblemList problems;
+
+  private SecurityChecks(PlanningContext inputs, SecuritySpec security, ProblemList problems) {
+    this.inputs = inputs;
+    this.security = security;
+    this.protocols = new ListenerProtocols(inputs);
+    this.problems = problems;
   }
 
-  private static void users(SecuritySpec security, ProblemList problems) {
-    Set<String> names = new HashSet<>();
-    for (UserSpec user : security.users()) {
-      if (RESERVED.contains(user.name())) {
-        problems.error(
-            ProblemCode.USER_INVALID,
-            "security.users[" + user.name() + "].name",
-            user.name(),
-            "another name, since Slipway and the nodes of the cluster use this one",
-            "rename the user");
-      } else if (!names.add(user.name())) {
-        problems.error(
-            ProblemCode.USER_INVALID,
-            "security.users[" + user.name() + "].name",
-            user.name(),
-            "each user once",
-            "specify all permissions of the user in one place");
+  static void run(PlanningContext inputs, List<ListenerPlan> listeners, ProblemList problems) {
+    if (inputs.security().isEmpty()) {
+      return;
+    }
+    SecurityChecks checks = new SecurityChecks(inputs, inputs.security().get(), problems);
+    checks.zookeeper();
+    checks.listeners();
+    checks.tokens();
+    checks.changedDefault();
+    if (SecurityStage.of(inputs).hasTemporaryListeners()) {
+      listeners.subList(0, listeners.size() - 1).forEach(checks::besideTemporary);
+    }
+  }
+
+  /** Returns notes about listeners without TLS, and about certificates that the target replaces. */
+  public static List<String> notes(PlanningContext inputs) {
+    List<String> notes = new ArrayList<>();
+    for (ListenerSecuritySpec listener :
+        inputs.security().map(SecuritySpec::listeners).orElse(List.of())) {
+      listener
+          .plaintext()
+          .ifPresent(
+              reason ->
+                  notes.add(
+                      "listener "
+                          + listener.name()
+                          + " is not encrypted: "
+                          + PrintableText.of(reason)));
+      if (inputs.facts() instanceof LoopbackFacts
+          && ListenerProtocols.certificateSources(listener) > 0) {
+        notes.add(
+            "listener "
+                + listener.name()
+                + " has a certificate of the cluster's own CA on this target");
       }
     }
+    return notes;
+  }
+
+  private void zookeeper() {
+    if (inputs.spec().quorum() instanceof ExistingZooKeeper existing) {
+      problems.error(
+          ProblemCode.SECURITY_WITHOUT_KRAFT,
+          "zookeeper.connect",
+          existing.connect(),
+          "servers of this cluster: every client of ZooKeeper can change all permissions",
+          "use zookeeper(3) or kraft(3)");
+    }
+    inputs
+        .zookeeper()
+        .flatMap(ZooKeeperSpec::exposure)
+        .ifPresent(
+            exposure ->
+                problems.error(
+                    ProblemCode.SECURITY_WITHOUT_KRAFT,
+                    "zookeeper.exposure",
+                    exposure.kind(),
+                    "no value, since only the nodes of a secured cluster can connect to ZooKeeper",
+                    "leave it out"));
+    inputs
+        .zookeeper()
+        .map(ZooKeeperSpec::version)
+        .filter(
+            text ->
+                Version.of(text)
+                    .filter(version -> version.compareTo(FIRST_ZOOKEEPER) < 0)
+                    .isPresent())
+        .ifPresent(
+            version ->
+                problems.error(
+                    ProblemCode.SECURITY_WITHOUT_KRAFT,
+                    "zookeeper.version",
+                    version,
+                    "3.7 or later, which refuses clients without a certificate",
+                    "upgrade ZooKeeper first"));
+  }
+
+  private void listeners() {
+    Set<String> unused = new HashSet<>(protocols.names());
+    for (ListenerSecuritySpec listener : security.listeners()) {
+      String place = "security.listeners[" + listener.name() + "]";
+      long sources = ListenerProtocols.certificateSources(listener);
+      if (!unused.remove(listener.name())) {
+        invalid(
+            place + ".name",
+            listener.name(),
+            "one of " + protocols.names() + ", each once",
+            "use the name of a listener for clients; nodes always use mutual TLS");
+      } else if (sources > 1) {
+        invalid(
+            place,
+            listener,
+            "one source of the certificate",
+            "use one of certificate(...), issuer(...) and clusterIssuer(...)");
+      } else if (listener.plaintext().isPresent()
+          && (sources > 0
+              || !listener.hosts().isEmpty()
+              || protocols.of(listener.name()).encrypts())) {
+        invalid(
+            place,
+            listener,
+            "no certificates at a listener without TLS",
+            "leave out either plaintext(...) or the options for certificates");
+      }
+    }
+  }
+
+  private void tokens() {
+    if (!protocols.acceptTokens()) {
+      return;
+    }
+    if (!protocols.supportsTokens()) {
+      invalid(
+          "kafka.version",
+          inputs.spec().kafka().version(),
+          "4.1 or later for tokens, since earlier versions read signing keys only once",
+          "upgrade Kafka, or use SCRAM_SHA_512");
+    }
+    if (inputs.facts() instanceof LoopbackFacts local
+        && !URL_PATH.matcher(local.folder()).matches()) {
+      invalid(
+          "folder",
+          local.folder(),
+          "a path without blanks and special characters, since Kafka reads the keys of tokens by a URL",
+          "choose another folder with dataIn(...)");
+    }
+  }
+
+  /** Refuses a change that would lock out the clients of a running cluster as a side effect. */
+  private void changedDefault() {
+    ListenerSecuritySpec client = security.listener(ListenerProtocols.CLIENT);
+    if (!(inputs.facts() instanceof KubernetesFacts facts) || client.authentication().isPresent()) {
+      return;
+    }
+    ListenerSecurity next = protocols.of(client.name());
+    facts
+        .deployed()
+        .filter(
+            deployed ->
+                deployed
+                        .security()
+                        .filter(
+                            before ->
+                                before.listener(client.name()).authentication().isEmpty()
+                                    && before.listener(client.name()).plaintext().isPresent()
+                                        == client.plaintext().isPresent())
+                        .isPresent()
+                    && security.migrationStage() == 0)
+        .map(
+            deployed ->
+                new ListenerProtocols(PlanningContext.of(deployed, facts)).of(client.name()))
+        .filter(before -> !before.equals(next))
+        .ifPresent(
+            before ->
+                invalid(
+                    "security.listeners[client].authentication",
+                    describe(next) + " by default",
+                    describe(before) + ", which the clients of the running cluster use",
+                    "choose one with listener(\"client\", authentication) in secured(...), and add plaintext(...) to it for SASL_PLAINTEXT"));
+  }
+
+  private static String describe(ListenerSecurity security) {
+    return security.protocol()
+        + (security.accepts(Authentication.SERVICE_ACCOUNT_TOKEN) ? " with tokens" : "");
+  }
+
+  private void besideTemporary(ListenerPlan listener) {
+    if (listener.name().equals(SecurityStage.TEMPORARY_LISTENER)
+        || listener.port() == KubernetesPorts.MIGRATION
+        || listener.port() == SecurityPlan.MIGRATION_CONTROLLER_PORT) {
+      invalid(
+          "listeners[" + listener.name() + "]",
+          listener.name() + " at port " + listener.port(),
+          "neither the name %s nor the ports %s and %s, which a migration between plaintext and TLS uses"
+              .formatted(
+                  SecurityStage.TEMPORARY_LISTENER,
+                  KubernetesPorts.MIGRATION,
+                  SecurityPlan.MIGRATION_CONTROLLER_PORT),
+          "deploy the listener with another name or port first");
+    }
+  }
+
+  private void invalid(String place, Object value, String expectation, String fix) {
+    problems.error(ProblemCode.LISTENER_SECURITY, place, value, expectation, fix);
   }
 }

@@ -149,12 +149,12 @@ public final class SecuritySettingChecks {
 
   private void encryptionToServers() {
     String encrypts = value(kafka, "zookeeper.ssl.client.enable");
-    if (encrypts.equalsIgnoreCase("true")) {
+    if (encrypts.equalsIgnoreCase("true") && inputs.security().isEmpty()) {
       lockedOut(
           "zookeeper.ssl.client.enable",
           encrypts,
           "false, since ZooKeeper servers of Slipway do not encrypt their client port",
-          "leave it out, use a mesh, or use existing(...) servers that encrypt");
+          "leave it out, use secured(...) or a mesh, or use existing(...) servers that encrypt");
     }
   }
 

@@ -7,6 +7,7 @@ import dev.slipway.core.planning.internal.quorum.Quorum;
 import dev.slipway.core.planning.internal.setting.RemovedSettings;
 import dev.slipway.core.planning.internal.setting.ReservedSettings;
 import dev.slipway.core.planning.internal.setting.SecuritySettings;
+import dev.slipway.core.planning.internal.setting.ZooKeeperTlsSettings;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.settings.SettingsCatalog;
 import java.util.Map;
@@ -36,7 +37,13 @@ public final class SettingChecks {
                 checks.check(
                     "zookeeper.settings",
                     zookeeper.settings(),
-                    ReservedSettings::insteadForServer,
+                    key ->
+                        ReservedSettings.insteadForServer(key)
+                            .or(
+                                () ->
+                                    inputs
+                                        .security()
+                                        .flatMap(security -> ZooKeeperTlsSettings.instead(key))),
                     SettingsCatalog.zooKeeper(),
                     "ZooKeeper " + zookeeper.version()));
     String version = inputs.spec().kafka().version();

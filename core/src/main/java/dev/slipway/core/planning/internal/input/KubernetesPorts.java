@@ -14,6 +14,9 @@ public final class KubernetesPorts {
   /** The port of KRaft controllers. */
   public static final int CONTROLLER = 9090;
 
+  /** The port of the brokers' temporary listener during a migration between plaintext and TLS. */
+  public static final int MIGRATION = 9088;
+
   /** The metrics port of ZooKeeper, as in its documentation. */
   public static final int ZOOKEEPER_METRICS = 7000;
 

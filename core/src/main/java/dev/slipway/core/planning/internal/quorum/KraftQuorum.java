@@ -10,13 +10,16 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.plan.TrafficEdge.Reason;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.planning.internal.address.AddressScheme;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
+import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
+import dev.slipway.core.planning.internal.input.SecurityStage;
 import dev.slipway.core.planning.internal.setting.AdjustedDefaults;
 import dev.slipway.core.planning.internal.setting.ConfigBuilder;
 import dev.slipway.core.planning.internal.setting.ReservedSettings;
@@ -84,12 +87,9 @@ public final class KraftQuorum implements Quorum {
     ConfigBuilder config = new ConfigBuilder();
     identify(config, "controller", voter.id());
     config
-        .topology("listeners", LISTENER + "://" + bind(voter), "listen address of the controller")
-        .topology(
-            "listener.security.protocol.map",
-            protocols(),
-            SecuritySettings.reason(addresses.security()));
-    SecuritySettings.add(config, addresses.security());
+        .topology("listeners", listeners(voter), "listen address of the controller")
+        .topology("listener.security.protocol.map", protocols(), SecuritySettings.reason(inputs));
+    SecuritySettings.add(config, inputs, List.of());
     configure(config);
     // Controllers use their own settings for new topics and for authorization.
     config
@@ -112,12 +112,45 @@ public final class KraftQuorum implements Quorum {
         new ConfigFile("server.properties", config.settings()));
   }
 
-  private Endpoint bind(VoterPlan voter) {
-    return new Endpoint(addresses.bindHost(), voter.door().port());
+  /** Returns the names of the controllers' listeners. Nodes connect to the first one. */
+  private List<String> listenerNames() {
+    SecurityStage stage = SecurityStage.of(inputs);
+    if (!stage.hasTemporaryListeners()) {
+      return List.of(LISTENER);
+    }
+    return stage.usesTemporaryListeners()
+        ? List.of(SecurityPlan.MIGRATION_CONTROLLER, LISTENER)
+        : List.of(LISTENER, SecurityPlan.MIGRATION_CONTROLLER);
+  }
+
+  private static int port(String listener) {
+    return listener.equals(LISTENER)
+        ? KubernetesPorts.CONTROLLER
+        : SecurityPlan.MIGRATION_CONTROLLER_PORT;
+  }
+
+  private String listeners(VoterPlan voter) {
+    boolean onKubernetes = inputs.facts() instanceof KubernetesFacts;
+    return listenerNames().stream()
+        .map(
+            name ->
+                name
+                    + "://"
+                    + new Endpoint(
+                        addresses.bindHost(), onKubernetes ? port(name) : voter.door().port()))
+        .collect(Collectors.joining(","));
   }
 
   private String protocols() {
-    return LISTENER + ":" + addresses.security().protocol();
+    ListenerProtocols protocols = new ListenerProtocols(inputs);
+    return listenerNames().stream()
+        .map(
+            name ->
+                name
+                    + ":"
+                    + (name.equals(LISTENER) ? protocols.ofNodes() : protocols.mutualTls())
+                        .protocol())
+        .collect(Collectors.joining(","));
   }
 
   @Override
@@ -161,7 +194,10 @@ public final class KraftQuorum implements Quorum {
           voters.get(0).door() + "," + addresses.controllers().orElseThrow(),
           "addresses of the controllers");
     }
-    node.topology("controller.listener.names", LISTENER, "listener of the controllers");
+    node.topology(
+        "controller.listener.names",
+        String.join(",", listenerNames()),
+        "listener of the controllers");
   }
 
   @Override
@@ -169,9 +205,7 @@ public final class KraftQuorum implements Quorum {
     return Optional.of(
         new Listening(
             protocols(),
-            own.isPresent()
-                ? Optional.empty()
-                : Optional.of(LISTENER + "://" + bind(voters.get(broker)))));
+            own.isPresent() ? Optional.empty() : Optional.of(listeners(voters.get(broker)))));
   }
 
   @Override
@@ -211,23 +245,32 @@ public final class KraftQuorum implements Quorum {
 
   private List<PortPlan> ports() {
     return inputs.facts() instanceof KubernetesFacts
-        ? List.of(
-            new PortPlan("tcp-controller", KubernetesPorts.CONTROLLER, "controllers and brokers"))
+        ? listenerNames().stream()
+            .sorted()
+            .map(
+                name ->
+                    new PortPlan(
+                        name.equals(LISTENER) ? "tcp-controller" : "tcp-ctrl-migr",
+                        port(name),
+                        "controllers and brokers"))
+            .toList()
         : List.of();
   }
 
   @Override
   public List<TrafficEdge> traffic(Party brokers) {
+    return ports().stream().flatMap(port -> traffic(brokers, port.number()).stream()).toList();
+  }
+
+  private List<TrafficEdge> traffic(Party brokers, int port) {
     if (own.isEmpty()) {
-      return List.of(
-          new TrafficEdge(brokers, brokers, KubernetesPorts.CONTROLLER, Reason.METADATA));
+      return List.of(new TrafficEdge(brokers, brokers, port, Reason.METADATA));
     }
     Party controllers =
         new Party.Nodes(NodeRole.CONTROLLER, inputs.names().identity(NodeRole.CONTROLLER));
     return List.of(
-        new TrafficEdge(controllers, controllers, KubernetesPorts.CONTROLLER, Reason.METADATA),
-        new TrafficEdge(brokers, controllers, KubernetesPorts.CONTROLLER, Reason.METADATA),
-        new TrafficEdge(
-            new Party.Machine(), controllers, KubernetesPorts.CONTROLLER, Reason.PROBE));
+        new TrafficEdge(controllers, controllers, port, Reason.METADATA),
+        new TrafficEdge(brokers, controllers, port, Reason.METADATA),
+        new TrafficEdge(new Party.Machine(), controllers, port, Reason.PROBE));
   }
 }

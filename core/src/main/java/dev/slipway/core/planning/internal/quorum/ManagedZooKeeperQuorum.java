@@ -12,6 +12,7 @@ import dev.slipway.core.planning.internal.address.AddressScheme;
 import dev.slipway.core.planning.internal.address.AddressScheme.ServerPort;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.setting.ConfigBuilder;
+import dev.slipway.core.planning.internal.setting.ZooKeeperTlsSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class ManagedZooKeeperQuorum implements Quorum {
   @Override
   public void configure(ConfigBuilder broker) {
     broker.topology("zookeeper.connect", connect, "every server, then the chroot");
+    ZooKeeperTlsSettings.addToBroker(broker, inputs);
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.setting.AdjustedDefaults;
 import dev.slipway.core.planning.internal.setting.ConfigBuilder;
+import dev.slipway.core.planning.internal.setting.ZooKeeperTlsSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -116,6 +117,7 @@ public final class ZooKeeperServerPlanner {
       config.topology(
           "quorumListenOnAllIPs", "true", "the sidecar delivers to 127.0.0.1, not to the pod");
     }
+    ZooKeeperTlsSettings.addToServer(config, inputs);
     if (inputs.measuresNodes()) {
       config
           .topology(

@@ -1,49 +1,148 @@
 package dev.slipway.core.planning.internal.setting;
 
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerPlan.Audience;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.planning.internal.input.ListenerProtocols;
+import dev.slipway.core.planning.internal.input.PlanningContext;
+import dev.slipway.core.planning.internal.input.SecurityStage;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The settings with which brokers and controllers use TLS and authorize clients. */
+/**
+ * The settings with which brokers and controllers use TLS, and authenticate and authorize clients.
+ */
 public final class SecuritySettings {
-  private static final String TLS = "all listeners use TLS";
-  private static final String USERS = "the name in a client's certificate is its user";
+  private static final String TLS = "listeners use TLS";
+  private static final String USERS = "clients authenticate";
+  private static final String TOKENS = "clients authenticate with tokens";
+  private static final String RENEWAL = "certificates are replaced without a restart";
   private static final String PERMISSIONS = "users have the permissions of the specification";
+  private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
+  private static final String OF_LISTENER = "(listener\\.name\\.[^.]+\\.)?";
 
-  /** The settings for certificates, authentication and authorization, also of one listener. */
-  private static final Pattern MANAGED =
+  private static final Pattern OF_AUTHENTICATION =
       Pattern.compile(
-          "(listener\\.name\\.[^.]+\\.)?("
-              + "([^.]+\\.)?sasl\\..*"
-              + "|ssl\\.(key|trust).*|ssl\\.client\\.auth|ssl\\.principal\\..*|ssl\\.engine\\..*"
-              + "|authorizer\\.class\\.name|super\\.users|principal\\.builder\\.class"
-              + "|allow\\.everyone\\.if\\.no\\.acl\\.found)");
+          OF_LISTENER
+              + "(([^.]+\\.)?sasl\\..*|ssl\\.client\\.auth|ssl\\.principal\\..*|principal\\.builder\\.class)");
+  private static final Pattern OF_CERTIFICATES =
+      Pattern.compile(OF_LISTENER + "ssl\\.(key|trust|engine\\.).*");
+  private static final Pattern OF_PERMISSIONS =
+      Pattern.compile(
+          OF_LISTENER
+              + "(authorizer\\.class\\.name|super\\.users|allow\\.everyone\\.if\\.no\\.acl\\.found)");
+  private static final Pattern OF_ZOOKEEPER =
+      Pattern.compile("zookeeper\\.(clientCnxnSocket|ssl\\.(client|key|trust).*)");
 
   private SecuritySettings() {}
 
-  /** Returns the reason for the security protocol of the listeners. */
-  public static String reason(ListenerSecurity security) {
-    return security instanceof MutualTls ? TLS : "all listeners are PLAINTEXT";
+  /** Returns the reason for the security protocols of the listeners. */
+  public static String reason(PlanningContext inputs) {
+    return inputs.security().isPresent() ? "the cluster is secured" : "all listeners are PLAINTEXT";
   }
 
-  /** Adds the settings that the security protocol of the listeners requires. */
-  public static void add(ConfigBuilder node, ListenerSecurity security) {
-    if (!(security instanceof MutualTls tls)) {
+  /**
+   * Adds the settings of a secured cluster.
+   *
+   * @param listeners the listeners of a broker; empty for a controller
+   */
+  public static void add(ConfigBuilder node, PlanningContext inputs, List<ListenerPlan> listeners) {
+    if (inputs.security().isEmpty()) {
       return;
     }
+    MutualTls tls = new ListenerProtocols(inputs).mutualTls();
+    String anonymous = SecurityStage.of(inputs).requiresTls() ? "" : ";User:" + UserPlan.ANONYMOUS;
     node.topology("ssl.keystore.type", "PEM", TLS)
         .topology("ssl.keystore.location", tls.certificate(MutualTls.NODES), TLS)
         .topology("ssl.truststore.type", "PEM", TLS)
-        .topology("ssl.truststore.location", tls.authority(), TLS)
+        .topology("ssl.truststore.location", tls.folder() + "/" + SecurityPlan.ALL_CAS, TLS)
+        .topology("ssl.allow.dn.changes", true, RENEWAL)
+        .topology("ssl.allow.san.changes", true, RENEWAL)
         .topology("ssl.client.auth", "required", USERS)
         .topology("ssl.principal.mapping.rules", "RULE:^CN=([^,]+)$/$1/", USERS)
         .topology(
             "authorizer.class.name",
-            "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            inputs.controllers() > 0
+                ? "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+                : "kafka.security.authorizer.AclAuthorizer",
             PERMISSIONS)
         .topology(
-            "super.users", "User:" + MutualTls.ADMIN + ";User:" + MutualTls.NODES, PERMISSIONS);
+            "super.users",
+            "User:" + MutualTls.ADMIN + ";User:" + MutualTls.NODES + anonymous,
+            PERMISSIONS);
+    listeners.stream()
+        .filter(listener -> listener.audience() != Audience.BROKERS)
+        .forEach(listener -> addListener(node, listener, tls.folder()));
+    if (listeners.stream()
+        .anyMatch(listener -> listener.security().accepts(Authentication.SERVICE_ACCOUNT_TOKEN))) {
+      addTokens(node, inputs, tls.folder());
+    }
+  }
+
+  private static void addListener(ConfigBuilder broker, ListenerPlan listener, String folder) {
+    String prefix = SecurityPlan.prefix(listener);
+    if (listener.security().encrypts()) {
+      broker.topology(
+          prefix + "ssl.keystore.location",
+          folder + "/" + SecurityPlan.keyStore(listener),
+          RENEWAL);
+    }
+    if (listener.security() instanceof ListenerSecurity.Tls) {
+      broker.topology(prefix + "ssl.client.auth", "requested", "clients need no certificate");
+    }
+    if (listener.security() instanceof ListenerSecurity.Sasl sasl) {
+      broker
+          .topology(prefix + "ssl.client.auth", "none", "clients need no certificate")
+          .topology(
+              prefix + "sasl.enabled.mechanisms",
+              sasl.tokens() ? "OAUTHBEARER,SCRAM-SHA-512" : "SCRAM-SHA-512",
+              USERS)
+          .topology(
+              prefix + "scram-sha-512.sasl.jaas.config",
+              "org.apache.kafka.common.security.scram.ScramLoginModule required;",
+              USERS);
+      if (sasl.tokens()) {
+        broker
+            .topology(
+                prefix + "oauthbearer.sasl.jaas.config",
+                OAUTH + "OAuthBearerLoginModule required;",
+                TOKENS)
+            .topology(
+                prefix + "oauthbearer.sasl.server.callback.handler.class",
+                OAUTH + "OAuthBearerValidatorCallbackHandler",
+                TOKENS);
+      }
+    }
+  }
+
+  private static void addTokens(ConfigBuilder broker, PlanningContext inputs, String folder) {
+    broker
+        .topology(
+            "sasl.oauthbearer.jwks.endpoint.url",
+            "file:"
+                + folder.replace('\\', '/').replaceFirst("^/?", "/")
+                + "/"
+                + SecurityPlan.TOKEN_KEYS,
+            TOKENS)
+        .topology(
+            "sasl.oauthbearer.jwt.validator.class",
+            OAUTH + "BrokerJwtValidator",
+            "signatures of tokens are verified")
+        .topology(
+            "sasl.oauthbearer.expected.audience",
+            SecurityPlan.audience(inputs.spec()),
+            "tokens for other programs are refused");
+    if (inputs.facts() instanceof KubernetesFacts kubernetes) {
+      kubernetes
+          .tokenIssuer()
+          .ifPresent(issuer -> broker.topology("sasl.oauthbearer.expected.issuer", issuer, TOKENS));
+    }
   }
 
   /**
@@ -51,8 +150,18 @@ public final class SecuritySettings {
    * reserved.
    */
   public static Optional<String> instead(String key) {
-    return MANAGED.matcher(key).matches()
-        ? Optional.of("leave it out: secured(...) manages certificates, users and permissions")
+    if (OF_AUTHENTICATION.matcher(key).matches()) {
+      return Optional.of("use listener(name, authentication) in secured(...)");
+    }
+    if (OF_CERTIFICATES.matcher(key).matches()) {
+      return Optional.of(
+          "leave it out, or use certificate(...) or issuer(...) of a listener in secured(...)");
+    }
+    if (OF_PERMISSIONS.matcher(key).matches()) {
+      return Optional.of("use user(...) in secured(...)");
+    }
+    return OF_ZOOKEEPER.matcher(key).matches()
+        ? Optional.of(ZooKeeperTlsSettings.INSTEAD)
         : Optional.empty();
   }
 }

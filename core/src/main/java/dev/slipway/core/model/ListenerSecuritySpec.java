@@ -1,0 +1,120 @@
+package dev.slipway.core.model;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.style.SpecStyle;
+import java.util.List;
+import java.util.Optional;
+import org.immutables.value.Value;
+
+/** The encryption and authentication of one listener of a secured cluster. */
+@Value.Immutable
+@SpecStyle
+@JsonDeserialize(as = ImmutableListenerSecuritySpec.class)
+@JsonPropertyOrder("name")
+public abstract class ListenerSecuritySpec {
+  ListenerSecuritySpec() {}
+
+  /** The name of the listener: {@code client}, or that of a listener for external clients. */
+  @Format(TextFormat.LISTENER_NAME) public abstract String name();
+
+  /**
+   * The way in which clients authenticate. If unspecified, by certificates, and not at all with
+   * {@link #plaintext()}. The listener {@code client} uses tokens if the specification has service
+   * accounts and Kafka 4.1 or later, and otherwise passwords in a mesh.
+   */
+  public abstract Optional<Authentication> authentication();
+
+  /**
+   * The reason why the listener doesn't use TLS. If unspecified, it uses TLS. Only the listener
+   * {@code client} in a mesh leaves the encryption to the mesh, unless its authentication or
+   * certificate is specified.
+   */
+  @Format(TextFormat.FREE_TEXT) public abstract Optional<String> plaintext();
+
+  /**
+   * The name of a Secret in the brokers' namespace with the certificate of the listener, in the
+   * keys {@code tls.crt}, {@code tls.key} and {@code ca.crt}. If unspecified, none is given.
+   */
+  @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> certificate();
+
+  /**
+   * The name of the cert-manager Issuer that issues the certificate of the listener. If
+   * unspecified, none.
+   */
+  @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> issuer();
+
+  /**
+   * The name of the cert-manager ClusterIssuer that issues the certificate of the listener. If
+   * unspecified, none.
+   */
+  @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> clusterIssuer();
+
+  /**
+   * Further DNS names and IP addresses for the certificate, such as your own bootstrap address. If
+   * unspecified, it has those that brokers advertise.
+   */
+  @Format(TextFormat.HOST) public abstract List<String> hosts();
+
+  @Value.Check
+  ListenerSecuritySpec check() {
+    Require.text("listener name", name());
+    plaintext().ifPresent(reason -> Require.text("reason for plaintext", reason));
+    return SpecAttribute.normalize(this, ImmutableListenerSecuritySpec.builder());
+  }
+
+  /** Returns a new builder of a listener's security. */
+  public static Builder builder() {
+    return ImmutableListenerSecuritySpec.builder();
+  }
+
+  /**
+   * Returns a builder that starts with the content of this value. Attributes that are set replace
+   * the existing ones. Hosts are added.
+   */
+  @CheckReturnValue
+  public Builder toBuilder() {
+    return CopyBuilder.of(this, builder());
+  }
+
+  @Override
+  public String toString() {
+    return SpecPrinter.of("ListenerSecuritySpec")
+        .value("name", name())
+        .optional("authentication", authentication())
+        .optional("plaintext", plaintext().map(PrintableText::of))
+        .optional("certificate", certificate())
+        .optional("issuer", issuer())
+        .optional("clusterIssuer", clusterIssuer())
+        .list("hosts", hosts())
+        .toString();
+  }
+
+  /** Builds {@link ListenerSecuritySpec}. */
+  public interface Builder {
+    /** Sets {@link ListenerSecuritySpec#name()}. */
+    Builder name(String name);
+
+    /** Sets {@link ListenerSecuritySpec#authentication()}. */
+    Builder authentication(Authentication authentication);
+
+    /** Sets {@link ListenerSecuritySpec#plaintext()}. */
+    Builder plaintext(String reason);
+
+    /** Sets {@link ListenerSecuritySpec#certificate()}. */
+    Builder certificate(String secretName);
+
+    /** Sets {@link ListenerSecuritySpec#issuer()}. */
+    Builder issuer(String name);
+
+    /** Sets {@link ListenerSecuritySpec#clusterIssuer()}. */
+    Builder clusterIssuer(String name);
+
+    /** Adds an element to {@link ListenerSecuritySpec#hosts()}. */
+    Builder host(String host);
+
+    /** Builds the value. */
+    @CheckReturnValue
+    ListenerSecuritySpec build();
+  }
+}

@@ -1,0 +1,105 @@
+package dev.slipway.core.plan;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.model.ServiceAccount;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.ListenerPlan.Audience;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A user of a secured cluster.
+ *
+ * @param name the name in the specification
+ * @param principal the name of the user in Kafka, without {@code User:}
+ * @param authentications the ways in which the user can authenticate
+ * @param serviceAccount the ServiceAccount whose tokens identify the user
+ * @param acls the permissions
+ * @param quotas the quotas, by their names in Kafka
+ */
+public record UserPlan(
+    String name,
+    String principal,
+    Set<Authentication> authentications,
+    Optional<ServiceAccount> serviceAccount,
+    List<AclPlan> acls,
+    Map<String, Double> quotas) {
+  /** The principal of clients that don't authenticate. */
+  public static final String ANONYMOUS = "ANONYMOUS";
+
+  /** Copies the collections. */
+  public UserPlan {
+    authentications = Set.copyOf(authentications);
+    acls = List.copyOf(acls);
+    quotas = Map.copyOf(quotas);
+  }
+
+  /**
+   * Returns the users of a specification, and one for each other allowed ServiceAccount if a
+   * listener accepts tokens.
+   */
+  public static List<UserPlan> of(ClusterSpec spec, List<ListenerPlan> listeners) {
+    List<UserSpec> users =
+        new ArrayList<>(spec.security().map(SecuritySpec::users).orElse(List.of()));
+    if (isAccepted(Authentication.SERVICE_ACCOUNT_TOKEN, listeners)) {
+      for (ServiceAccount account : spec.clients()) {
+        if (users.stream().noneMatch(user -> user.serviceAccount().equals(Optional.of(account)))) {
+          users.add(
+              UserSpec.builder()
+                  .name(account.name() + "." + account.namespace())
+                  .serviceAccount(account)
+                  .produce("*")
+                  .consume("*")
+                  .group("*")
+                  .transactionalId("*")
+                  .build());
+        }
+      }
+    }
+    return users.stream().map(user -> of(user, listeners)).toList();
+  }
+
+  private static UserPlan of(UserSpec user, List<ListenerPlan> listeners) {
+    Set<Authentication> authentications =
+        user.authentication()
+            .or(() -> user.serviceAccount().map(account -> Authentication.SERVICE_ACCOUNT_TOKEN))
+            .map(Set::of)
+            .orElseGet(
+                () ->
+                    Stream.of(Authentication.MUTUAL_TLS, Authentication.SCRAM_SHA_512)
+                        .filter(way -> isAccepted(way, listeners))
+                        .collect(Collectors.toSet()));
+    String principal =
+        user.serviceAccount()
+            .map(account -> "system:serviceaccount:" + account.namespace() + ":" + account.name())
+            .orElse(authentications.contains(Authentication.NONE) ? ANONYMOUS : user.name());
+    Map<String, Double> quotas = new TreeMap<>();
+    user.producerByteRate()
+        .ifPresent(rate -> quotas.put("producer_byte_rate", (double) rate.bytes()));
+    user.consumerByteRate()
+        .ifPresent(rate -> quotas.put("consumer_byte_rate", (double) rate.bytes()));
+    user.requestPercentage()
+        .ifPresent(percent -> quotas.put("request_percentage", (double) percent));
+    return new UserPlan(
+        user.name(), principal, authentications, user.serviceAccount(), AclPlan.of(user), quotas);
+  }
+
+  static boolean isAccepted(Authentication authentication, List<ListenerPlan> listeners) {
+    return listeners.stream()
+        .filter(listener -> listener.audience() != Audience.BROKERS)
+        .anyMatch(listener -> listener.security().accepts(authentication));
+  }
+
+  /** Checks whether a listener is for clients and accepts the credentials of this user. */
+  public boolean canUse(ListenerPlan listener) {
+    return authentications.stream().anyMatch(way -> isAccepted(way, List.of(listener)));
+  }
+}

@@ -1,0 +1,103 @@
+package dev.slipway.core.planning.internal.input;
+
+import dev.slipway.core.facts.Feature;
+import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ListenerSecuritySpec;
+import dev.slipway.core.model.ListenerSpec;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the security protocol of each listener. */
+public record ListenerProtocols(PlanningContext inputs) {
+  /** The name of the listener for clients inside the cluster. */
+  public static final String CLIENT = "client";
+
+  /** The first version that reads tokens and keys again when their files change. */
+  private static final Version FIRST_WITH_TOKENS = new Version(4, 1, 0);
+
+  /** Returns the protocol with which nodes authenticate, with the folder of all certificates. */
+  public MutualTls mutualTls() {
+    return new MutualTls(
+        inputs.facts() instanceof LoopbackFacts local
+            ? local.folder() + "/tls"
+            : "/etc/slipway-tls");
+  }
+
+  /** Returns the protocol of the regular listeners for brokers and controllers. */
+  public ListenerSecurity ofNodes() {
+    return SecurityStage.of(inputs).requiresTls() ? mutualTls() : new ListenerSecurity.Plaintext();
+  }
+
+  /** Returns the protocol of a listener for clients. */
+  public ListenerSecurity of(String name) {
+    if (inputs.security().isEmpty()) {
+      return new ListenerSecurity.Plaintext();
+    }
+    ListenerSecuritySpec listener = inputs.security().get().listener(name);
+    boolean inMesh = name.equals(CLIENT) && inputs.mesh().isPresent();
+    boolean tls =
+        listener.plaintext().isEmpty()
+            && (!inMesh
+                || listener.authentication().isPresent()
+                || certificateSources(listener) > 0);
+    return switch (listener.authentication().orElseGet(() -> byDefault(listener, inMesh))) {
+      case MUTUAL_TLS -> mutualTls();
+      case SCRAM_SHA_512 -> new ListenerSecurity.Sasl(tls, false);
+      case SERVICE_ACCOUNT_TOKEN -> new ListenerSecurity.Sasl(tls, true);
+      case NONE -> tls ? new ListenerSecurity.Tls() : new ListenerSecurity.Plaintext();
+    };
+  }
+
+  private Authentication byDefault(ListenerSecuritySpec listener, boolean inMesh) {
+    if (listener.plaintext().isPresent()) {
+      return Authentication.NONE;
+    }
+    if (listener.name().equals(CLIENT) && hasServiceAccounts() && supportsTokens()) {
+      return Authentication.SERVICE_ACCOUNT_TOKEN;
+    }
+    return inMesh ? Authentication.SCRAM_SHA_512 : Authentication.MUTUAL_TLS;
+  }
+
+  private boolean hasServiceAccounts() {
+    List<UserSpec> users = inputs.security().orElseThrow().users();
+    // Users with passwords need allow(...) to pass a mesh, which must not give them all topics.
+    boolean onlyForMesh = inputs.mesh().isPresent() && !users.isEmpty();
+    return (!inputs.spec().clients().isEmpty()
+            && !inputs.facts().ignored().contains(Feature.CLIENTS)
+            && !onlyForMesh)
+        || users.stream().anyMatch(user -> user.serviceAccount().isPresent());
+  }
+
+  public boolean supportsTokens() {
+    return Version.of(inputs.spec().kafka().version())
+        .filter(version -> version.compareTo(FIRST_WITH_TOKENS) >= 0)
+        .isPresent();
+  }
+
+  /** Returns the names of all listeners for clients. */
+  public List<String> names() {
+    return Stream.concat(
+            Stream.of(CLIENT), inputs.spec().listeners().stream().map(ListenerSpec::name))
+        .toList();
+  }
+
+  public boolean acceptTokens() {
+    return names().stream()
+        .anyMatch(name -> of(name).accepts(Authentication.SERVICE_ACCOUNT_TOKEN));
+  }
+
+  /**
+   * Returns how many sources other than the cluster's CA are specified for a listener's
+   * certificate.
+   */
+  public static long certificateSources(ListenerSecuritySpec listener) {
+    return Stream.of(listener.certificate(), listener.issuer(), listener.clusterIssuer())
+        .filter(Optional::isPresent)
+        .count();
+  }
+}

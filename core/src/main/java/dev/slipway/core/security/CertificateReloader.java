@@ -1,0 +1,189 @@
+package dev.slipway.core.security;
+
+import dev.slipway.core.plan.BrokerPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.Pem;
+import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.probe.SecurityRequests;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.NotReadyException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Makes running brokers read the certificates of their listeners again. Kafka confirms the request
+ * even if a broker refuses the file, so the result is read by handshakes.
+ *
+ * @param plan the security of the cluster
+ * @param access the access to single brokers
+ * @param admin the client that sends the requests
+ */
+public record CertificateReloader(SecurityPlan plan, SecuredAccess access, ClusterAdmin admin) {
+  private static final Duration RESPONSE = Duration.ofSeconds(30);
+  private static final Duration FIRST_INTERVAL = Duration.ofMillis(10);
+  private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(1);
+
+  private record BrokerListener(int broker, ListenerPlan listener) {
+    @Override
+    public String toString() {
+      return listener.kafkaName() + " of broker " + broker;
+    }
+  }
+
+  /**
+   * Returns the listeners of running brokers that present other certificates than these, with the
+   * reasons.
+   */
+  public Map<String, String> differences(Credentials wanted) {
+    Map<String, String> differences = new TreeMap<>();
+    differences(running(), wanted)
+        .forEach((listener, reason) -> differences.put(listener.toString(), reason));
+    return differences;
+  }
+
+  private Map<BrokerListener, String> differences(
+      Collection<BrokerListener> listeners, Credentials wanted) {
+    Map<BrokerListener, String> differences = new LinkedHashMap<>();
+    for (BrokerListener one : listeners) {
+      Endpoint address = access.broker(one.broker, one.listener);
+      X509Certificate expected = certificate(one.listener, wanted);
+      try {
+        X509Certificate served =
+            new SecurityRequests(address, wanted.as(MutualTls.ADMIN, one.listener), RESPONSE)
+                .certificate(address.host());
+        if (!served.equals(expected)) {
+          differences.put(
+              one,
+              "serial number %x (expected: %x)"
+                  .formatted(served.getSerialNumber(), expected.getSerialNumber()));
+        }
+      } catch (IOException e) {
+        differences.put(one, "no handshake: " + e.getMessage());
+      }
+    }
+    return differences;
+  }
+
+  private static X509Certificate certificate(ListenerPlan listener, Credentials credentials) {
+    return CredentialIssuer.leaf(credentials.find(SecurityPlan.keyStore(listener)).orElse(""));
+  }
+
+  private List<BrokerListener> running() {
+    Set<Integer> registered = admin.replicas().racks().keySet();
+    List<BrokerListener> listeners = new ArrayList<>();
+    for (BrokerPlan broker : plan.cluster().brokers()) {
+      for (ListenerPlan listener : plan.tlsListeners()) {
+        if (registered.contains(broker.id())
+            && !broker.listener(listener.kafkaName()).advertised().comesLater()) {
+          listeners.add(new BrokerListener(broker.id(), listener));
+        }
+      }
+    }
+    return listeners;
+  }
+
+  /**
+   * Waits until each running broker presents the stored certificates. The request is repeated,
+   * since a pod gets a changed file with a delay.
+   *
+   * @param former the credentials that were stored before
+   * @param store replaces the stored credentials
+   * @return the serial numbers, by the name of the listener
+   * @throws NotReadyException if a broker doesn't in time. The former certificates are stored
+   *     again, so that its next start doesn't fail
+   */
+  public Map<String, BigInteger> reload(
+      Credentials stored, Credentials former, Consumer<Credentials> store, Duration timeout) {
+    TimeLimit limit = TimeLimit.in(timeout);
+    Map<String, String> replaced = new HashMap<>();
+    for (ListenerPlan listener : plan.tlsListeners()) {
+      String file = SecurityPlan.keyStore(listener);
+      former
+          .find(file)
+          .filter(pem -> !pem.equals(stored.files().get(file)))
+          .ifPresent(pem -> replaced.put(file, pem));
+    }
+    Collection<BrokerListener> pending =
+        replaced.isEmpty() ? differences(running(), stored).keySet() : running();
+    Duration interval = FIRST_INTERVAL;
+    while (!pending.isEmpty()) {
+      List<String> reasons = request(pending);
+      boolean inTime = limit.sleep(interval);
+      Map<BrokerListener, String> differences = differences(pending, stored);
+      if (!differences.isEmpty()) { // A broker that has stopped reads the file at its start.
+        differences.keySet().retainAll(running());
+      }
+      if (!inTime && !differences.isEmpty()) {
+        differences.forEach((listener, reason) -> reasons.add(listener + ": " + reason));
+        store.accept(
+            stored
+                .with(replaced)
+                .with(
+                    Map.of(
+                        Credentials.CLIENT_TRUST,
+                        Pem.certificateText(
+                            former.find(Credentials.CLIENT_TRUST).orElse("")
+                                + stored.find(Credentials.CLIENT_TRUST).orElse("")))));
+        throw new NotReadyException(
+            "Cluster '"
+                + plan.cluster().name()
+                + "': brokers don't present the new certificates within "
+                + timeout.toSeconds()
+                + " s"
+                + (replaced.isEmpty() ? "" : "; the former ones are restored")
+                + "\n  - "
+                + String.join("\n  - ", reasons)
+                + "\n  fix: check the logs of these brokers, then try again",
+            List.of());
+      }
+      pending = differences.keySet();
+      interval = Collections.min(List.of(interval.multipliedBy(2), LONGEST_INTERVAL));
+    }
+    return plan.tlsListeners().stream()
+        .collect(
+            Collectors.toMap(
+                ListenerPlan::name, listener -> certificate(listener, stored).getSerialNumber()));
+  }
+
+  /**
+   * Sets the unchanged paths of the key stores, upon which Kafka reads them. Returns the errors.
+   */
+  private List<String> request(Collection<BrokerListener> listeners) {
+    Map<Integer, Map<String, Optional<String>>> settings = new TreeMap<>();
+    for (BrokerListener one : listeners) {
+      settings
+          .computeIfAbsent(one.broker, broker -> new TreeMap<>())
+          .put(
+              SecurityPlan.prefix(one.listener) + "ssl.keystore.location",
+              Optional.of(plan.folder() + "/" + SecurityPlan.keyStore(one.listener)));
+    }
+    List<String> errors = new ArrayList<>();
+    settings.forEach(
+        (broker, paths) -> {
+          try {
+            admin.change(broker, paths, RESPONSE);
+          } catch (IllegalStateException e) {
+            errors.add(String.valueOf(e.getMessage()));
+          }
+        });
+    return errors;
+  }
+}

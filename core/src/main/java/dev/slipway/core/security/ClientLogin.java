@@ -1,0 +1,68 @@
+package dev.slipway.core.security;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerPlan.Audience;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.UserPlan;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A user and the listener at which it connects.
+ *
+ * @param user the name of the user
+ * @param listener the listener
+ */
+public record ClientLogin(String user, ListenerPlan listener) {
+  /**
+   * Returns the login of Slipway at the first of these listeners at which it has all permissions,
+   * or else at the one between the brokers.
+   */
+  public static ClientLogin ofAdmin(ClusterPlan plan, List<ListenerPlan> preferred) {
+    Optional<SecurityPlan> security = SecurityPlan.of(plan);
+    return new ClientLogin(
+        MutualTls.ADMIN,
+        preferred.stream()
+            .filter(listener -> listener.audience() != Audience.BROKERS)
+            .filter(listener -> security.isEmpty() || security.get().admitsAdmin(listener))
+            .findFirst()
+            .orElseGet(plan::interBrokerListener));
+  }
+
+  /**
+   * Returns the login of a user at the first of these listeners that accepts its credentials.
+   *
+   * @throws IllegalArgumentException if there is no such user or listener
+   */
+  public static ClientLogin of(ClusterPlan plan, String user, List<ListenerPlan> preferred) {
+    UserPlan planned = SecurityPlan.user(plan, user);
+    return new ClientLogin(
+        user,
+        preferred.stream()
+            .filter(planned::canUse)
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "listener: "
+                            + preferred.get(0).name()
+                            + " (expected: one that accepts the credentials of "
+                            + user
+                            + ": "
+                            + plan.listeners().stream()
+                                .filter(planned::canUse)
+                                .map(ListenerPlan::name)
+                                .toList()
+                            + ")")));
+  }
+
+  /** Checks whether a name is that of a user, and not also that of a listener. */
+  public static boolean isUser(ClusterPlan plan, String name) {
+    return plan.listeners().stream().noneMatch(listener -> listener.name().equals(name))
+        && SecurityPlan.of(plan).stream()
+            .flatMap(security -> security.users().stream())
+            .anyMatch(user -> user.name().equals(name));
+  }
+}

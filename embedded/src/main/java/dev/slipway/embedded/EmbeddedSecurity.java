@@ -1,0 +1,90 @@
+package dev.slipway.embedded;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.Access.Door;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.security.CertificateReloader;
+import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.core.security.StoredUsers;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sets the users of a running embedded cluster, renews its certificates, and returns the
+ * credentials of clients.
+ */
+record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
+  private static final Duration RENEWAL_LIMIT = Duration.ofMinutes(1);
+
+  static Optional<EmbeddedSecurity> of(ClusterPlan cluster) {
+    return SecurityPlan.of(cluster).map(EmbeddedSecurity::new);
+  }
+
+  @Override
+  public Endpoint broker(int id, ListenerPlan listener) {
+    return plan.cluster().brokers().get(id).listener(listener.kafkaName()).bind();
+  }
+
+  @Override
+  public ListenerSecurity as(String user, ListenerPlan listener) {
+    return new SecurityFiles(plan).read().as(user, listener);
+  }
+
+  /**
+   * Returns the security settings of a client. For mutual TLS they name files, which other programs
+   * can use, too.
+   */
+  Map<String, String> clientSettings(ClientLogin login) {
+    return login.listener().security() instanceof MutualTls tls
+        ? tls.clientSettings(login.user())
+        : as(login.user(), login.listener()).clientSettings();
+  }
+
+  /** Sets the ACLs, passwords and quotas, and returns when each broker applies them. */
+  void ensureUsers(Duration limit) {
+    SecurityFiles files = new SecurityFiles(plan);
+    try (ClusterAdmin admin = admin()) {
+      admin.ensureUsers(new StoredUsers(plan, files.read(), files.principals(), this), limit);
+    } catch (IllegalStateException e) {
+      throw new NotReadyException(
+          "Cluster '" + plan.cluster().name() + "': its users can't be set: " + e.getMessage(),
+          List.of(),
+          e);
+    }
+    files.storePrincipals(plan.principals());
+  }
+
+  Map<String, BigInteger> renewCertificates() {
+    SecurityFiles files = new SecurityFiles(plan);
+    Credentials former = files.read();
+    Credentials renewed = files.issue(former);
+    try (ClusterAdmin admin = admin()) {
+      files.store(renewed);
+      return new CertificateReloader(plan, this, admin)
+          .reload(renewed, former, files::store, RENEWAL_LIMIT);
+    }
+  }
+
+  private ClusterAdmin admin() {
+    ListenerPlan listener = plan.cluster().interBrokerListener();
+    return ClusterAdmin.Factory.load()
+        .open(
+            new Door(
+                listener.kafkaName(),
+                listener.security(),
+                plan.cluster().brokers().stream()
+                    .map(broker -> broker(broker.id(), listener))
+                    .toList()));
+  }
+}

@@ -1,0 +1,189 @@
+package dev.slipway.it.embedded;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.ServiceAccount;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.probe.SecurityRequests;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.core.target.Deployment;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** A cluster with each kind of listener, and the assertions that hold for it on every target. */
+public final class SecuredClusters {
+  public static final ServiceAccount CHECKOUT = new ServiceAccount("checkout", "secured-apps");
+
+  private SecuredClusters() {}
+
+  public static ClusterSpec withEachListener(String name) {
+    return cluster(name)
+        .kraft()
+        .kafka(
+            kafka ->
+                kafka.brokers(3).version("4.3.1").topic("payments").topic("news").topic("salaries"))
+        .expose("mtls", nodePortPerBroker())
+        .expose("scram", nodePortPerBroker())
+        .expose("tls", nodePortPerBroker())
+        .expose("plain", nodePortPerBroker())
+        .allow(CHECKOUT)
+        .secured(
+            security ->
+                security
+                    .listener("scram", Authentication.SCRAM_SHA_512)
+                    .listener("tls", Authentication.NONE)
+                    .plaintext("plain", "old clients")
+                    .user("checkout", user -> user.serviceAccount(CHECKOUT).produce("payments"))
+                    .user(
+                        "billing",
+                        user -> user.produce("payments").producerByteRate(new DataSize(1 << 20)))
+                    .user(
+                        "public", user -> user.authentication(Authentication.NONE).produce("news")))
+        .build();
+  }
+
+  public static void assertEachListenerIsSecured(Deployment kafka) throws Exception {
+    assertThat(kafka.verify(Until.LIMIT).orThrow().results())
+        .filteredOn(result -> result.probe().equals("authentication"))
+        .hasSize(6 * 3 + 3);
+    assertWritesOnly("payments", kafka.clientSettings("checkout"));
+    assertWritesOnly("payments", kafka.clientSettingsAs("billing", "mtls"));
+    assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
+    assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
+    assertWritesOnly("news", kafka.clientSettingsAs("public", "plain"));
+
+    assertRefused(
+        without("ssl.truststore", kafka.clientSettingsAs("billing", "mtls")),
+        SslAuthenticationException.class);
+    assertRefused(
+        without("ssl.keystore", kafka.clientSettingsAs("billing", "mtls")),
+        SslAuthenticationException.class);
+    Map<String, Object> wrongPassword = kafka.clientSettingsAs("billing", "scram");
+    wrongPassword.put("sasl.jaas.config", Credentials.jaasConfig("billing", "wrong"));
+    assertRefused(wrongPassword, SaslAuthenticationException.class);
+    assertThatThrownBy(() -> kafka.clientSettingsAs("checkout", "mtls"))
+        .hasMessage(
+            "listener: mtls (expected: one that accepts the credentials of checkout: [client])");
+    assertThat(quotas(kafka)).containsExactly(Map.of("producer_byte_rate", 1_048_576.0));
+  }
+
+  public static Collection<Map<String, Double>> quotas(Deployment kafka) throws Exception {
+    try (Admin admin = Admin.create(kafka.clientSettings())) {
+      return admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().values();
+    }
+  }
+
+  public static Map<String, Object> without(String prefix, Map<String, Object> settings) {
+    settings.keySet().removeIf(setting -> setting.startsWith(prefix));
+    return settings;
+  }
+
+  public static void assertRefused(Map<String, Object> settings, Class<? extends Exception> error) {
+    try (Admin admin = Admin.create(settings)) {
+      assertThatThrownBy(() -> admin.listTopics().names().get()).hasCauseInstanceOf(error);
+    }
+  }
+
+  public static void assertWritesOnly(String topic, Map<String, Object> settings) throws Exception {
+    try (KafkaProducer<String, String> producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      producer.send(new ProducerRecord<>(topic, "record")).get();
+      assertThatThrownBy(() -> producer.send(new ProducerRecord<>("salaries", "record")).get())
+          .hasCauseInstanceOf(TopicAuthorizationException.class);
+    }
+  }
+
+  /** Creates an ACL that no specification has. */
+  public static void allowAll(Deployment kafka, String user) throws Exception {
+    try (Admin admin = Admin.create(kafka.clientSettings())) {
+      admin
+          .createAcls(
+              List.of(
+                  new AclBinding(
+                      new ResourcePattern(
+                          ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+                      new AccessControlEntry(
+                          "User:" + user, "*", AclOperation.ALL, AclPermissionType.ALLOW))))
+          .all()
+          .get();
+    }
+    Until.met(() -> principals(kafka).contains("User:" + user));
+  }
+
+  public static Set<String> principals(Deployment kafka) throws Exception {
+    try (Admin admin = Admin.create(kafka.clientSettings())) {
+      return admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
+          .map(acl -> acl.entry().principal())
+          .collect(Collectors.toSet());
+    }
+  }
+
+  /** Returns the serial numbers that the brokers present at an exposed listener. */
+  public static List<BigInteger> serialNumbers(Deployment kafka, String listener)
+      throws IOException {
+    Map<String, String> settings = new HashMap<>();
+    kafka.clientSettings(listener).forEach((key, value) -> settings.put(key, value.toString()));
+    ListenerSecurity security =
+        settings.containsKey("ssl.keystore.location")
+            ? kafka.plan().listener(listener).security()
+            : new ListenerSecurity.WithCredentials("SSL", settings);
+    List<BigInteger> numbers = new ArrayList<>();
+    for (String broker : kafka.bootstrapServers(listener).split(",", -1)) {
+      Endpoint address = Endpoint.parse(broker);
+      numbers.add(
+          new SecurityRequests(address, security, Until.LIMIT)
+              .certificate(address.host())
+              .getSerialNumber());
+    }
+    return numbers;
+  }
+
+  /**
+   * Checks that a text has none of the keys, passwords and tokens, nor the command line of any
+   * process.
+   */
+  public static void assertNotLeaked(Collection<String> credentials, String text) {
+    String all =
+        text
+            + ProcessHandle.allProcesses()
+                .flatMap(process -> process.info().commandLine().stream())
+                .collect(Collectors.joining());
+    // The first line of a key has its algorithm, and the second one only secret bytes.
+    assertThat(
+            credentials.stream()
+                .map(
+                    secret -> secret.startsWith("-----") ? secret.lines().toList().get(2) : secret))
+        .hasSizeGreaterThan(5)
+        .noneMatch(all::contains);
+  }
+}

@@ -1,0 +1,415 @@
+package dev.slipway.it.kubernetes;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.it.embedded.SecuredClusters.CHECKOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ServiceAccount;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.Pem;
+import dev.slipway.core.probe.SecurityRequests;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.target.CertificateAuthority;
+import dev.slipway.it.embedded.SecuredClusters;
+import dev.slipway.it.embedded.Until;
+import dev.slipway.junit5.change.Ledger;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Changes;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Tests a secured cluster with each kind of listener. No change in these tests may restart a pod or
+ * lose a record.
+ */
+@Tag("cluster")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SecurityClusterTest {
+  private static final String NAME = "secured";
+  private static final ClusterSpec SPEC = SecuredClusters.withEachListener(NAME);
+  private static final String PASSWORD = "planted, \"pass\\wörd\"";
+
+  private final RealCluster real = RealCluster.connect();
+  private final Queue<Object> output = new ConcurrentLinkedQueue<>();
+  private final KubernetesTarget target = real.target().progress(output::add);
+  private final CertificateAuthority company =
+      CertificateAuthority.Factory.load().create("company");
+  private KubernetesDeployment kafka;
+  private Ledger ledger;
+  private List<String> containers;
+  private ClientPod allowed;
+  private ClientPod other;
+
+  @BeforeAll
+  void deploy() {
+    real.registerNamespace(NAME);
+    real.createNamespace(CHECKOUT.namespace());
+    allowed = ClientPod.startWithToken(real.client(), CHECKOUT, SecurityPlan.audience(SPEC));
+    other =
+        ClientPod.startWithToken(
+            real.client(),
+            new ServiceAccount("other", CHECKOUT.namespace()),
+            SecurityPlan.audience(SPEC));
+    output.add(target.diff(SPEC));
+    kafka = target.deploy(SPEC);
+    containers = containers();
+    ledger = Ledger.open(kafka);
+  }
+
+  @AfterAll
+  void close() {
+    if (ledger != null) {
+      ledger.close();
+    }
+    if (kafka != null) {
+      kafka.close();
+    }
+    real.close();
+  }
+
+  @Test
+  @Order(1)
+  void securesEachKindOfListener() throws Exception {
+    SecuredClusters.assertEachListenerIsSecured(kafka);
+
+    Secret billing = secret("secured-user-billing").require();
+    assertThat(billing.getData())
+        .containsOnlyKeys(
+            "ca.crt",
+            "user.crt",
+            "user.key",
+            "user.p12",
+            "user.password",
+            "password",
+            "sasl.jaas.config");
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(
+        new ByteArrayInputStream(Base64.getDecoder().decode(billing.getData().get("user.p12"))),
+        text(billing, "user.password").toCharArray());
+    assertThat(store.getCertificate("key"))
+        .isEqualTo(Pem.certificates(text(billing, "user.crt")).get(0));
+    assertThat(secret("secured-user-checkout").require().getData()).containsOnlyKeys("ca.crt");
+    assertThat(target.diff(SPEC).changes()).isEmpty();
+    int writes = real.writes();
+    target.deploy(SPEC).close();
+    assertThat(real.writes()).isEqualTo(writes);
+  }
+
+  @Test
+  @Order(2)
+  void identifiesPodsByTheirTokens() throws Exception {
+    allowed.awaitReady();
+    other.awaitReady();
+
+    assertThat(allowed.writeWithToken(kafka.clientSettings("client"), "payments"))
+        .contains("exit code 0");
+    assertThat(other.writeWithToken(kafka.clientSettings("client"), "payments"))
+        .contains("TopicAuthorizationException");
+
+    String forApiServer =
+        real.client()
+            .serviceAccounts()
+            .inNamespace(CHECKOUT.namespace())
+            .withName(CHECKOUT.name())
+            .tokenRequest()
+            .getStatus()
+            .getToken();
+    Map<String, Object> settings = kafka.clientSettings("checkout");
+    settings.computeIfPresent(
+        "sasl.jaas.config",
+        (key, jaas) -> jaas.toString().replaceAll("\".*\"", '"' + forApiServer + '"'));
+    SecuredClusters.assertRefused(settings, SaslAuthenticationException.class);
+  }
+
+  /**
+   * Gives the brokers another key than that of the API server, as they have after its key was
+   * replaced.
+   */
+  @Test
+  @Order(3)
+  void readsNewSigningKey() throws Exception {
+
+    Map<String, Object> checkout = kafka.clientSettings("checkout");
+    String keys = text(secret("secured-kafka-tls").require(), "jwks.json");
+    put(
+        "secured-kafka-tls",
+        Map.of("jwks.json", keys.replaceAll("(\"(kid|n)\":\".{8}).{8}", "$1AAAAAAAA")));
+    for (Pod pod : real.client().pods().inNamespace(NAME).list().getItems()) {
+      real.client()
+          .resource(pod)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{\"metadata\":{\"annotations\":{\"test\":\"refresh\"}}}");
+    }
+    Until.met(() -> brokersThatAccept(checkout) == 0);
+    assertThat(target.diff(SPEC).toString()).contains("jwks.json");
+
+    target.deploy(SPEC).close();
+
+    Until.met(() -> brokersThatAccept(checkout) == 3);
+  }
+
+  @Test
+  @Order(4)
+  void renewsCertificates() throws Exception {
+    List<BigInteger> before = SecuredClusters.serialNumbers(kafka, "mtls");
+    Map<String, Object> former = kafka.clientSettings("billing");
+
+    Map<String, BigInteger> renewed = kafka.renewCertificates();
+
+    assertThat(renewed).containsOnlyKeys("client", "mtls", "scram", "tls");
+    assertThat(SecuredClusters.serialNumbers(kafka, "mtls"))
+        .containsOnly(renewed.get("mtls"))
+        .doesNotContainAnyElementsOf(before);
+    assertThat(kafka.clientSettings("billing")).isNotEqualTo(former);
+    SecuredClusters.assertWritesOnly("payments", former);
+  }
+
+  @Test
+  @Order(5)
+  void changesUsersAndKeepsOthers() throws Exception {
+    SecuredClusters.allowAll(kafka, "foreign");
+    put("secured-user-billing", Map.of("password", PASSWORD + "\n"));
+    ClusterSpec more =
+        cluster(SPEC)
+            .secured(
+                security ->
+                    security.user("audit", user -> user.produce("news").requestPercentage(50)))
+            .build();
+    Changes changes = target.diff(more);
+    output.add(changes);
+    assertThat(changes.toString())
+        .contains("User:billing: other password", "User:audit: other ACLs");
+    Map<String, Object> audit;
+    try (KubernetesDeployment changed = target.deploy(more)) {
+      audit = changed.clientSettingsAs("audit", "scram");
+    }
+    SecuredClusters.assertWritesOnly("news", audit);
+    assertThat(text(secret("secured-user-billing").require(), "password")).isEqualTo(PASSWORD);
+    SecuredClusters.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
+
+    target.deploy(SPEC).close();
+
+    SecuredClusters.assertRefused(audit, SaslAuthenticationException.class);
+    assertThat(SecuredClusters.principals(kafka))
+        .contains("User:foreign")
+        .doesNotContain("User:audit");
+    assertThat(SecuredClusters.quotas(kafka)).hasSize(1);
+    assertThat(secret("secured-user-audit").get()).isNull();
+  }
+
+  @Test
+  @Order(6)
+  void checksGivenCertificateBeforeBrokersReadIt() throws Exception {
+    ClusterSpec given =
+        cluster(SPEC)
+            .secured(
+                security ->
+                    security
+                        .deleteOtherUsers(true)
+                        .listener(
+                            "tls",
+                            listener ->
+                                listener.authentication(Authentication.NONE).certificate("own")))
+            .build();
+    assertThatThrownBy(() -> target.deploy(given))
+        .isInstanceOf(ApplyException.class)
+        .hasMessageContaining("Secret secured/own: the keys []");
+    real.client()
+        .resource(
+            new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(NAME)
+                .withName("own")
+                .endMetadata()
+                .build())
+        .create();
+    BigInteger number =
+        issue(
+            "own",
+            Stream.of(kafka.bootstrapServers("tls").split(",", -1))
+                .map(address -> Endpoint.parse(address).host())
+                .toList());
+
+    target.deploy(given).close();
+
+    assertThat(SecuredClusters.serialNumbers(kafka, "tls")).containsOnly(number);
+    assertThat(SecuredClusters.principals(kafka)).doesNotContain("User:foreign");
+    Map<String, String> mounted = secret("secured-kafka-tls").require().getData();
+    issue("own", List.of("other.example.com"));
+    assertThatThrownBy(kafka::renewCertificates)
+        .isInstanceOf(ApplyException.class)
+        .hasMessageContaining("a certificate for [other.example.com] (expected: also for")
+        .satisfies(output::add);
+    assertThat(secret("secured-kafka-tls").require().getData()).isEqualTo(mounted);
+  }
+
+  /**
+   * Tests with cert-manager's definition of Certificates. The test issues the certificate instead
+   * of its controller.
+   */
+  @Test
+  @Order(7)
+  void requestsCertificateFromCertManager() throws Exception {
+    real.client()
+        .resource(
+            Files.readString(
+                Path.of("src/test/resources/cert-manager/cert-manager.io_certificates.yaml")))
+        .serverSideApply();
+    Until.met(() -> real.client().getApiResources("cert-manager.io/v1") != null);
+    ClusterSpec managed =
+        cluster(SPEC)
+            .secured(
+                security ->
+                    security.listener(
+                        "tls",
+                        listener ->
+                            listener
+                                .authentication(Authentication.NONE)
+                                .clusterIssuer("company")
+                                .host("kafka.example.com")))
+            .build();
+    var object =
+        real.client()
+            .genericKubernetesResources("cert-manager.io/v1", "Certificate")
+            .inNamespace(NAME)
+            .withName("secured-listener-tls");
+    CompletableFuture<Void> deployed =
+        CompletableFuture.runAsync(() -> target.deploy(managed).close());
+    Until.met(() -> deployed.isDone() || object.get() != null);
+    assertThat(deployed).isNotDone();
+    GenericKubernetesResource certificate = object.require();
+    assertThat(certificate.<String>get("spec", "issuerRef", "kind")).isEqualTo("ClusterIssuer");
+    List<String> hosts = new ArrayList<>(certificate.<List<String>>get("spec", "dnsNames"));
+    hosts.addAll(certificate.<List<String>>get("spec", "ipAddresses"));
+
+    BigInteger number = issue(certificate.<String>get("spec", "secretName"), hosts);
+    certificate.setAdditionalProperty(
+        "status",
+        Map.of(
+            "conditions",
+            List.of(Map.of("type", "Ready", "status", "True", "observedGeneration", 1))));
+    real.client().resource(certificate).updateStatus();
+    deployed.join();
+
+    assertThat(SecuredClusters.serialNumbers(kafka, "tls")).containsOnly(number);
+    SecuredClusters.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
+    assertThat(target.diff(managed).changes()).isEmpty();
+  }
+
+  @Test
+  @Order(8)
+  void hasRestartedNoPodAndLeakedNoSecret() throws Exception {
+    ledger.awaitMore(10);
+    ledger.check();
+    assertThat(containers()).isEqualTo(containers);
+
+    List<String> credentials = new ArrayList<>(List.of("planted, "));
+    for (Secret secret : real.client().secrets().inNamespace(NAME).list().getItems()) {
+      output.add(secret.getMetadata());
+      secret.getData().keySet().stream()
+          .filter(key -> key.matches(".*(pem|key|password)"))
+          .forEach(
+              key ->
+                  credentials.addAll(
+                      List.of(text(secret, key), secret.getData().getOrDefault(key, ""))));
+    }
+    output.addAll(
+        List.of(
+            kafka.plan().describe(),
+            target.manifests(SPEC).objects(),
+            real.client().configMaps().inNamespace(NAME).list(),
+            real.client().v1().events().inNamespace(NAME).list()));
+    for (Pod pod : real.client().pods().inNamespace(NAME).list().getItems()) {
+      output.addAll(List.of(pod, real.client().pods().resource(pod).getLog()));
+    }
+    SecuredClusters.assertNotLeaked(credentials, output.toString());
+  }
+
+  private static int brokersThatAccept(Map<String, Object> client) throws IOException {
+    Map<String, String> settings = new HashMap<>();
+    client.forEach((key, value) -> settings.put(key, value.toString()));
+    int count = 0;
+    for (String broker : settings.getOrDefault("bootstrap.servers", "").split(",", -1)) {
+      count +=
+          new SecurityRequests(
+                      Endpoint.parse(broker),
+                      new ListenerSecurity.WithCredentials("SASL_SSL", settings),
+                      Until.LIMIT)
+                  .authenticates()
+              ? 1
+              : 0;
+    }
+    return count;
+  }
+
+  private BigInteger issue(String secret, List<String> hosts) {
+    String pem = company.issue("kafka", hosts);
+    put(
+        secret,
+        Map.of(
+            "tls.key",
+            Pem.keyText(pem),
+            "tls.crt",
+            Pem.certificateText(pem),
+            "ca.crt",
+            company.certificate()));
+    return Pem.certificates(pem).get(0).getSerialNumber();
+  }
+
+  private void put(String secret, Map<String, String> texts) {
+    secret(secret).edit(existing -> existing.edit().withStringData(texts).build());
+  }
+
+  private Resource<Secret> secret(String name) {
+    return real.client().secrets().inNamespace(NAME).withName(name);
+  }
+
+  private static String text(Secret secret, String key) {
+    return new String(
+        Base64.getDecoder().decode(secret.getData().get(key)), StandardCharsets.UTF_8);
+  }
+
+  private List<String> containers() {
+    return real.client().pods().inNamespace(NAME).list().getItems().stream()
+        .map(pod -> pod.getStatus().getContainerStatuses().get(0).getContainerID())
+        .toList();
+  }
+}

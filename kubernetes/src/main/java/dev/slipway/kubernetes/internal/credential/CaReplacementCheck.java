@@ -1,0 +1,48 @@
+package dev.slipway.kubernetes.internal.credential;
+
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a change of the CA after which running nodes and restarted ones would refuse each other.
+ */
+final class CaReplacementCheck {
+  private CaReplacementCheck() {}
+
+  static void run(SecurityPlan plan, ExistingObjects observed, Credentials stored) {
+    List<Integer> wanted = plan.caGenerations();
+    for (Pod pod : observed.all(Pod.class).toList()) {
+      List<Integer> running =
+          Stream.ofNullable(
+                  pod.getMetadata().getAnnotations().get(CredentialSecrets.CA_GENERATIONS))
+              .flatMap(text -> Stream.of(text.split(" ", -1)))
+              .map(Integer::valueOf)
+              .toList();
+      if (running.isEmpty()) {
+        continue;
+      }
+      String cluster = "Cluster '" + plan.cluster().name() + "': ";
+      if (!running.stream().filter(wanted::contains).allMatch(stored::hasCa)) {
+        throw new ApplyException(
+            cluster
+                + "Secret "
+                + new CredentialSecrets(plan).ofCas()
+                + " is missing or outdated (expected: the CA of the running nodes); nothing was changed\n  fix: restore it; or delete() the cluster, which keeps its volumes, and deploy it with new credentials");
+      }
+      if (!running.contains(wanted.get(0)) || !wanted.contains(running.get(0))) {
+        throw new ApplyException(
+            cluster
+                + "generations %s of the CA, but %s has %s (expected: each trusts the first of the other); nothing was changed"
+                    .formatted(wanted, Ownership.named(pod), running)
+                + "\n  fix: complete three deployments: trustedCaGeneration(new); caGeneration(new) with trustedCaGeneration(old); caGeneration(new) alone");
+      }
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package dev.slipway.kubernetes.internal.credential;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.model.ListenerSecuritySpec;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.Permission;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The Certificate with which cert-manager issues the certificate of a listener. Its Secret owns it,
+ * so both are deleted together.
+ *
+ * @param name the name of the Certificate and of its Secret
+ * @see <a href="https://cert-manager.io/docs/usage/certificate/">cert-manager: Certificate
+ *     resource</a>
+ */
+record CertificateObject(
+    KubernetesClient client, String namespace, String name, ListenerSecuritySpec listener) {
+  private static final String GROUP = "cert-manager.io";
+  private static final String API_VERSION = GROUP + "/v1";
+  private static final String KIND = "Certificate";
+
+  /** Throws if cert-manager isn't installed, or the account may not apply its objects. */
+  void requirePossible() {
+    String place = "security.listeners[" + listener.name() + "]: ";
+    if (client.getApiResources(API_VERSION) == null) {
+      throw new ApplyException(
+          place
+              + "the API server has no "
+              + API_VERSION
+              + " (expected: cert-manager is installed); nothing was changed\n  fix: install it, or leave the issuer out");
+    }
+    List<Permission> missing =
+        Stream.of("get", "create", "patch")
+            .map(verb -> new Permission(verb, GROUP, "certificates", namespace))
+            .filter(permission -> !permission.isGrantedTo(client))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new ApplyException(
+          place
+              + "the account lacks "
+              + missing
+              + "; nothing was changed\n  fix: add them to its Role");
+    }
+  }
+
+  /** Applies the object, and waits until cert-manager has issued a certificate for these hosts. */
+  void issue(Set<String> hosts, ProgressTracker tracker) {
+    GenericKubernetesResource wanted = render(hosts);
+    try {
+      client.resource(wanted).fieldManager(Ownership.FIELD_MANAGER).serverSideApply();
+    } catch (KubernetesClientException e) {
+      throw ApiServerError.of("apply", wanted, e);
+    }
+    for (Optional<String> reason = whyNotIssued(hosts);
+        reason.isPresent();
+        reason = whyNotIssued(hosts)) {
+      if (!tracker.sleep(Duration.ofMillis(500))) {
+        throw new NotReadyException(
+            this
+                + ": not issued within "
+                + tracker.limit().toSeconds()
+                + " s: "
+                + reason.get()
+                + "\n  fix: check its issuer and the events of the object, then deploy again",
+            List.of());
+      }
+    }
+  }
+
+  Optional<String> whyNotIssued(Set<String> hosts) {
+    GenericKubernetesResource existing =
+        client
+            .genericKubernetesResources(API_VERSION, KIND)
+            .inNamespace(namespace)
+            .withName(name)
+            .get();
+    if (existing == null) {
+      return Optional.of("it does not exist");
+    }
+    JsonNode tree = client.getKubernetesSerialization().convertValue(existing, JsonNode.class);
+    Set<String> requested = new TreeSet<>();
+    Stream.of("/spec/dnsNames", "/spec/ipAddresses")
+        .forEach(list -> tree.at(list).forEach(host -> requested.add(host.asText())));
+    if (!requested.equals(hosts)) {
+      return Optional.of("it is for " + requested + " (expected: " + hosts + ")");
+    }
+    for (JsonNode condition : tree.at("/status/conditions")) {
+      if (condition.path("type").asText().equals("Ready")
+          && condition.path("observedGeneration").asLong()
+              == existing.getMetadata().getGeneration()) {
+        return condition.path("status").asText().equals("True")
+            ? Optional.empty()
+            : Optional.of(condition.path("message").asText());
+      }
+    }
+    return Optional.of("cert-manager hasn't processed it");
+  }
+
+  private GenericKubernetesResource render(Set<String> hosts) {
+    ObjectMeta secret =
+        client.secrets().inNamespace(namespace).withName(name).require().getMetadata();
+    Map<String, Object> spec =
+        new TreeMap<>(
+            hosts.stream()
+                .collect(
+                    Collectors.groupingBy(
+                        host -> host.matches("[0-9.]+|.*:.*") ? "ipAddresses" : "dnsNames")));
+    spec.put("secretName", name);
+    spec.put(
+        "issuerRef",
+        Map.of(
+            "group",
+            GROUP,
+            "kind",
+            listener.issuer().isPresent() ? "Issuer" : "ClusterIssuer",
+            "name",
+            listener.issuer().or(listener::clusterIssuer).orElseThrow()));
+    spec.put("privateKey", Map.of("encoding", "PKCS8", "rotationPolicy", "Always"));
+    spec.put("usages", List.of("digital signature", "key encipherment", "server auth"));
+    return new GenericKubernetesResourceBuilder()
+        .withApiVersion(API_VERSION)
+        .withKind(KIND)
+        .withNewMetadata()
+        .withName(name)
+        .withNamespace(namespace)
+        .withLabels(secret.getLabels())
+        .addNewOwnerReference()
+        .withApiVersion("v1")
+        .withKind("Secret")
+        .withName(name)
+        .withUid(secret.getUid())
+        .endOwnerReference()
+        .endMetadata()
+        .addToAdditionalProperties("spec", spec)
+        .build();
+  }
+
+  @Override
+  public String toString() {
+    return KIND + " " + namespace + "/" + name;
+  }
+}

@@ -1,0 +1,166 @@
+package dev.slipway.kubernetes.internal.credential;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.security.CredentialIssuer;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.core.security.GivenCertificate;
+import dev.slipway.core.target.CertificateAuthority;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/**
+ * Collects the credentials that a cluster is to have: from its CA, from given Secrets, from
+ * cert-manager and from the API server.
+ */
+public final class CredentialSources {
+  private final KubernetesClient client;
+  private final SecurityPlan plan;
+  private final CertificateHosts hosts;
+  private final String namespace;
+
+  public CredentialSources(KubernetesClient client, SecurityPlan plan) {
+    this.client = client;
+    this.plan = plan;
+    this.hosts = new CertificateHosts(client, plan);
+    this.namespace = PodNames.namespace(plan.cluster(), NodeRole.BROKER);
+  }
+
+  /** Throws if a source is missing or invalid. Nothing is changed. */
+  public void requirePossible(ExistingObjects observed) {
+    CertificateAuthority.Factory.load();
+    CaReplacementCheck.run(plan, observed, new CredentialStore(client, plan).read());
+    tokenKeys();
+    for (ListenerPlan listener : plan.tlsListeners()) {
+      object(listener).ifPresentOrElse(CertificateObject::requirePossible, () -> given(listener));
+    }
+  }
+
+  /** Returns the Certificates that cert-manager has to issue. */
+  public List<Change> pendingCertificates() {
+    List<Change> changes = new ArrayList<>();
+    forEachObject(
+        (object, names) ->
+            object
+                .whyNotIssued(names)
+                .ifPresent(
+                    reason -> changes.add(new Change(Action.PATCH, object.toString(), reason))));
+    return changes;
+  }
+
+  /** Waits until cert-manager has issued all Certificates. */
+  public void awaitCertificates(ProgressTracker tracker) {
+    forEachObject((object, names) -> object.issue(names, tracker));
+  }
+
+  private void forEachObject(BiConsumer<CertificateObject, Set<String>> action) {
+    for (ListenerPlan listener : plan.tlsListeners()) {
+      object(listener)
+          .filter(object -> hasAddress(listener))
+          .ifPresent(object -> action.accept(object, hosts.all(listener)));
+    }
+  }
+
+  /**
+   * Checks whether a certificate can be requested. Until then, brokers start with one of the
+   * cluster's CA.
+   */
+  private boolean hasAddress(ListenerPlan listener) {
+    return !hosts.all(listener).isEmpty();
+  }
+
+  /** Returns the complete credentials, with those stored ones that are still valid at a time. */
+  public Credentials complete(Credentials stored, Instant now) {
+    try {
+      return new CredentialIssuer(plan, stored, now).run(hosts::all, this::given).with(tokenKeys());
+    } catch (IllegalArgumentException e) {
+      throw new ApplyException(
+          "Secret "
+              + namespace
+              + "/"
+              + new CredentialSecrets(plan).ofCas()
+              + ": "
+              + e.getMessage()
+              + "\n  fix: restore it",
+          e);
+    }
+  }
+
+  private Map<String, String> tokenKeys() {
+    return plan.accepts(Authentication.SERVICE_ACCOUNT_TOKEN)
+        ? Map.of(SecurityPlan.TOKEN_KEYS, new ServiceAccountTokens(client).keys())
+        : Map.of();
+  }
+
+  private Optional<CertificateObject> object(ListenerPlan listener) {
+    return new CredentialSecrets(plan)
+        .ofCertManager(listener)
+        .map(
+            name ->
+                new CertificateObject(
+                    client, namespace, name, plan.spec().listener(listener.name())));
+  }
+
+  private Optional<GivenCertificate> given(ListenerPlan listener) {
+    return plan.spec()
+        .listener(listener.name())
+        .certificate()
+        .or(
+            () ->
+                object(listener)
+                    .filter(object -> hasAddress(listener))
+                    .map(CertificateObject::name))
+        .map(secret -> read(secret, listener));
+  }
+
+  private GivenCertificate read(String name, ListenerPlan listener) {
+    Map<String, String> secret =
+        CredentialStore.texts(client.secrets().inNamespace(namespace).withName(name).get());
+    String key = secret.get("tls.key");
+    String chain = secret.get("tls.crt");
+    try {
+      if (key == null || chain == null) {
+        throw new IllegalArgumentException(
+            "the keys "
+                + new TreeSet<>(secret.keySet())
+                + " (expected: it exists, with tls.crt and tls.key)");
+      }
+      return GivenCertificate.of(
+          CertificateAuthority.Factory.load().toPkcs8(key),
+          chain,
+          secret.getOrDefault("ca.crt", ""),
+          hosts.required(listener));
+    } catch (IllegalArgumentException e) {
+      throw new ApplyException(
+          "Cluster '"
+              + plan.cluster().name()
+              + "', listener "
+              + listener.name()
+              + ": Secret "
+              + namespace
+              + "/"
+              + name
+              + ": "
+              + e.getMessage()
+              + "; the brokers keep their certificates\n  fix: correct the Secret, then try again",
+          e);
+    }
+  }
+}

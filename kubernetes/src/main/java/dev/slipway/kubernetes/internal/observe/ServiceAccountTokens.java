@@ -1,0 +1,78 @@
+package dev.slipway.kubernetes.internal.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.model.ServiceAccount;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
+import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Reads the issuer and the public keys of ServiceAccount tokens from the API server, and requests
+ * tokens.
+ */
+public record ServiceAccountTokens(KubernetesClient client) {
+  private static final String KEYS = "/openid/v1/jwks";
+  private static final Duration VALIDITY = Duration.ofDays(1);
+
+  /** Returns the issuer; empty if the account may not read it. */
+  Optional<String> issuer() {
+    return read("/.well-known/openid-configuration")
+        .map(
+            text ->
+                client
+                    .getKubernetesSerialization()
+                    .unmarshal(text, JsonNode.class)
+                    .path("issuer")
+                    .asText());
+  }
+
+  /** Returns the keys as a JSON Web Key Set. */
+  public String keys() {
+    return read(KEYS)
+        .orElseThrow(
+            () ->
+                new ApplyException(
+                    KEYS
+                        + " of the API server can't be read (expected: the keys that verify tokens of ServiceAccounts)\n  fix: bind the ClusterRole system:service-account-issuer-discovery to the account"));
+  }
+
+  private Optional<String> read(String path) {
+    try {
+      return Optional.ofNullable(client.raw(path));
+    } catch (KubernetesClientException e) {
+      FactsReader.requireForbidden(e);
+      return Optional.empty();
+    }
+  }
+
+  /** Requests a token that is valid for a day. */
+  public String request(ServiceAccount account, String audience) {
+    try {
+      return client
+          .serviceAccounts()
+          .inNamespace(account.namespace())
+          .withName(account.name())
+          .tokenRequest(
+              new TokenRequestBuilder()
+                  .withNewSpec()
+                  .withAudiences(audience)
+                  .withExpirationSeconds(VALIDITY.toSeconds())
+                  .endSpec()
+                  .build())
+          .getStatus()
+          .getToken();
+    } catch (KubernetesClientException e) {
+      throw new ApplyException(
+          "ServiceAccount "
+              + account
+              + ": no token: "
+              + ApiServerError.reason(e)
+              + "\n  fix: create the ServiceAccount, and permit the caller to create serviceaccounts/token",
+          e);
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Adds missing and expiring certificates and passwords to the Secrets of a secured cluster, before
+ * the configuration of nodes names them.
+ */
+public final class IssueCredentials implements DeploymentStep {
+  @Override
+  public List<Step> changes(Difference difference) {
+    return DeploymentSteps.step(
+        Kind.CREDENTIALS,
+        "",
+        Stream.concat(
+                difference.of(Kind.CREDENTIALS).stream().map(difference.objects()::get),
+                difference.drift().credentials().stream())
+            .toList());
+  }
+
+  @Override
+  public void run(Rollout rollout) {
+    rollout.apply(Kind.CREDENTIALS);
+    rollout.security().ifPresent(security -> rollout.setFormerCredentials(security.issue()));
+  }
+}

@@ -1,0 +1,223 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.security.CertificateReloader;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.core.security.StoredUsers;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.credential.CredentialSources;
+import dev.slipway.kubernetes.internal.credential.CredentialStore;
+import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Compares and updates the credentials of a secured cluster, and the certificates and users of its
+ * running brokers.
+ */
+public final class SecurityUpdater {
+  /** The time in which a kubelet updates a mounted Secret several times. */
+  private static final Duration RELOAD_LIMIT = Duration.ofMinutes(5);
+
+  private static final Duration RESPONSE = Duration.ofSeconds(10);
+
+  private final SecurityPlan plan;
+  private final CredentialStore store;
+  private final CredentialSources sources;
+  private final DeploymentAnnotations annotations;
+  private final ProgressTracker tracker;
+
+  private SecurityUpdater(KubernetesClient client, SecurityPlan plan, ProgressTracker tracker) {
+    this.plan = plan;
+    this.store = new CredentialStore(client, plan);
+    this.sources = new CredentialSources(client, plan);
+    this.annotations = new DeploymentAnnotations(client, plan.cluster());
+    this.tracker = tracker;
+  }
+
+  /** Returns the updater of a cluster; empty if it isn't secured. */
+  public static Optional<SecurityUpdater> of(
+      KubernetesClient client, ClusterPlan cluster, ProgressTracker tracker) {
+    return SecurityPlan.of(cluster).map(plan -> new SecurityUpdater(client, plan, tracker));
+  }
+
+  /**
+   * Returns the difference with the changes of credentials, and with those of brokers if no pod has
+   * to restart.
+   */
+  public Difference compare(Difference difference, TargetContext target) {
+    List<Change> ofBrokers = List.of();
+    if (difference.brokersAreReady() && difference.outdated().isEmpty()) {
+      try (KubernetesAccess access = new KubernetesAccess(target, plan.cluster());
+          ClusterAdmin admin = access.admin()) {
+        ofBrokers = brokerChanges(access, admin);
+      } catch (IllegalStateException e) {
+        tracker.report("diff", "users and certificates are not compared: " + e.getMessage());
+      }
+    }
+    ConfigurationDrift drift = difference.drift();
+    return difference.with(
+        new ConfigurationDrift(
+            drift.addresses(), drift.settings(), drift.topics(), credentialChanges(), ofBrokers));
+  }
+
+  public List<Change> credentialChanges() {
+    List<Change> pending = sources.pendingCertificates();
+    return pending.isEmpty()
+        ? store.changes(sources.complete(store.read(), Instant.now()))
+        : pending;
+  }
+
+  public List<Change> brokerChanges(KubernetesAccess access, ClusterAdmin admin) {
+    Credentials stored = store.read();
+    List<Change> changes = new ArrayList<>();
+    BiConsumer<String, String> add =
+        (object, reason) -> changes.add(new Change(Action.PATCH, object, reason));
+    if (plan.tlsListeners().stream()
+        .allMatch(listener -> stored.find(SecurityPlan.keyStore(listener)).isPresent())) {
+      new CertificateReloader(plan, access, admin).differences(stored).forEach(add);
+    }
+    admin.userDifferences(users(stored, access)).forEach(add);
+    return changes;
+  }
+
+  /**
+   * Stores the credentials that are missing or due, and returns the former ones. Those that the
+   * plan doesn't need are kept for the running brokers.
+   */
+  Credentials issue() {
+    sources.awaitCertificates(tracker);
+    Credentials former = store.read();
+    store.write(former.with(sources.complete(former, Instant.now()).files()));
+    return former;
+  }
+
+  /**
+   * Renews the certificates, and returns their serial numbers by listener when the running brokers
+   * present them.
+   */
+  public Map<String, BigInteger> renew(KubernetesAccess access) {
+    if (!plan.caGenerations().stream().allMatch(store.read()::hasCa)) {
+      throw new ApplyException(
+          "Secret "
+              + new CredentialSecrets(plan).ofCas()
+              + " is missing or outdated (expected: the CA of the running nodes)\n  fix: restore it");
+    }
+    sources.awaitCertificates(tracker);
+    Credentials former = store.read();
+    store.writeCertificates(former.with(sources.complete(former, Instant.MAX).files()));
+    return withBrokers(access, admin -> reload(former, access, admin));
+  }
+
+  /**
+   * Updates the certificates and the users of all brokers.
+   *
+   * @param former the credentials before this deployment
+   */
+  void update(Credentials former, KubernetesAccess access) {
+    // The addresses of Kubernetes nodes may be known only now that the pods run.
+    sources.awaitCertificates(tracker);
+    store.write(sources.complete(store.read(), Instant.now()));
+    Set<String> principals = new HashSet<>(annotations.read(AnnotationKey.PRINCIPALS));
+    principals.addAll(plan.principals());
+    annotations.write(AnnotationKey.PRINCIPALS, principals);
+    withBrokers(
+        access,
+        admin -> {
+          BrokerConfigurator.awaitBrokers(
+              plan.cluster().name(), plan.cluster().brokers().size(), admin, tracker);
+          reload(former, access, admin);
+          admin.ensureUsers(users(store.read(), access), tracker.left());
+          registerTemporaryListeners(access, admin);
+          return true;
+        });
+    annotations.write(AnnotationKey.PRINCIPALS, plan.principals());
+    tracker.report("security", "all brokers have their certificates and users");
+  }
+
+  private Map<String, BigInteger> reload(
+      Credentials former, KubernetesAccess access, ClusterAdmin admin) {
+    store.refreshPods();
+    return new CertificateReloader(plan, access, admin)
+        .reload(
+            store.read(),
+            former,
+            restored -> {
+              store.writeCertificates(restored);
+              store.refreshPods();
+            },
+            Collections.min(List.of(RELOAD_LIMIT, tracker.left())));
+  }
+
+  /**
+   * Stores the controllers' temporary listeners in the quorum, to which the next stage of a
+   * migration may connect.
+   */
+  private void registerTemporaryListeners(KubernetesAccess access, ClusterAdmin admin) {
+    if (plan.spec().migrationStage() == 0
+        || !(plan.cluster().quorum() instanceof QuorumPlan.Kraft kraft && kraft.canChange())) {
+      return;
+    }
+    BrokerConfigurator.members(admin, plan.cluster(), tracker);
+    Optional<String> incomplete = access.quorum(kraft.voters(), RESPONSE).whyNotWhole();
+    while (incomplete.isPresent()) {
+      if (!tracker.sleep(Duration.ofMillis(500))) {
+        throw new IllegalStateException(incomplete.get());
+      }
+      incomplete = access.quorum(kraft.voters(), RESPONSE).whyNotWhole();
+    }
+    // The workload with the controllers is the first one.
+    int regular = plan.cluster().workloads().get(0).port("tcp-controller").orElseThrow().number();
+    admin.ensureMemberListeners(
+        kraft.voters(),
+        Map.of(
+            "CONTROLLER",
+            regular,
+            SecurityPlan.MIGRATION_CONTROLLER,
+            SecurityPlan.MIGRATION_CONTROLLER_PORT),
+        tracker.left());
+  }
+
+  private <T> T withBrokers(KubernetesAccess access, Function<ClusterAdmin, T> work) {
+    try (ClusterAdmin admin = access.admin()) {
+      return tracker.whenBrokersRespond("security", () -> work.apply(admin));
+    } catch (IllegalStateException e) {
+      throw new NotReadyException(
+          "Cluster '"
+              + plan.cluster().name()
+              + "': "
+              + e.getMessage()
+              + "\n  fix: deploy again to continue",
+          List.of(),
+          e);
+    }
+  }
+
+  private StoredUsers users(Credentials stored, KubernetesAccess access) {
+    return new StoredUsers(plan, stored, annotations.read(AnnotationKey.PRINCIPALS), access);
+  }
+}

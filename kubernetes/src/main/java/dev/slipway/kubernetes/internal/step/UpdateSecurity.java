@@ -1,0 +1,31 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import java.util.List;
+
+/**
+ * Makes the running brokers of a secured cluster read their certificates, and sets the ACLs,
+ * passwords and quotas of its users.
+ */
+public final class UpdateSecurity implements DeploymentStep {
+  @Override
+  public List<Step> changes(Difference difference) {
+    return DeploymentSteps.step(Kind.SECURITY, "", difference.drift().security());
+  }
+
+  @Override
+  public void run(Rollout rollout) {
+    if (!rollout.restartsBrokersLater()) {
+      rollout
+          .security()
+          .ifPresent(
+              security ->
+                  rollout
+                      .context()
+                      .requests()
+                      .run(() -> security.update(rollout.formerCredentials(), rollout.access())));
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package dev.slipway.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.probe.Pem;
+import dev.slipway.core.security.CredentialIssuer;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.core.security.GivenCertificate;
+import dev.slipway.core.target.CertificateAuthority;
+import java.io.StringWriter;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.junit.jupiter.api.Test;
+
+/** Tests which credentials are issued, kept and refused. */
+class CredentialsTest {
+  private static final List<String> HOSTS = List.of("broker-0.example.com");
+
+  private final CertificateAuthority.Factory factory = CertificateAuthority.Factory.load();
+  private final CertificateAuthority company = factory.create("company");
+  private final String pem = company.issue("kafka", List.of("*.example.com", "fd00::1"));
+
+  private static Credentials issue(Credentials existing, int days, String host) {
+    ClusterSpec spec =
+        ClusterSpec.builder()
+            .zookeeper(servers -> servers.servers(3))
+            .kafka(kafka -> kafka.brokers(3))
+            .security(security -> security.user("billing", user -> user.produce("payments")))
+            .build();
+    return new CredentialIssuer(
+            SecurityPlan.of(Planner.plan(spec, KubernetesFacts.builder().build())).orElseThrow(),
+            existing,
+            Instant.now().plus(Duration.ofDays(days)))
+        .run(listener -> Set.of(host), listener -> Optional.empty());
+  }
+
+  private static Stream<String> changed(Credentials before, Credentials after) {
+    return after.files().keySet().stream()
+        .filter(file -> !before.find(file).equals(after.find(file)));
+  }
+
+  @Test
+  void renewsInLastThirdOfValidity() {
+    Credentials first = issue(Credentials.NONE, 0, "kafka");
+
+    assertThat(issue(first, 240, "kafka")).isEqualTo(first);
+    assertThat(changed(first, issue(first, 245, "kafka")))
+        .containsOnly("billing.pem", "listener_client.pem");
+  }
+
+  @Test
+  void addsNewHostAndReplacesDamagedCertificate() {
+    Credentials first = issue(Credentials.NONE, 0, "10.0.0.1");
+
+    Credentials second = issue(first.with(Map.of("billing.pem", "damaged")), 0, "10.0.0.2");
+
+    assertThat(changed(first, second)).containsOnly("billing.pem", "listener_client.pem");
+    assertThat(Pem.keyText(second.find("billing.pem").orElseThrow())).isNotEmpty();
+    assertThat(Pem.hosts(Pem.certificates(second.find("listener_client.pem").orElseThrow()).get(0)))
+        .contains("10.0.0.1", "10.0.0.2");
+    assertThat(second.toString()).doesNotContain("BEGIN");
+  }
+
+  @Test
+  void acceptsGivenFilesAsEditorsSaveThem() throws Exception {
+    StringWriter traditional = new StringWriter();
+    try (JcaPEMWriter writer = new JcaPEMWriter(traditional)) {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+      generator.initialize(2048);
+      PrivateKey key = generator.generateKeyPair().getPrivate();
+      writer.writeObject(key);
+      writer.flush();
+      assertThat(traditional.toString()).contains("BEGIN RSA PRIVATE KEY");
+      assertThat(factory.toPkcs8(traditional.toString()).replaceAll("\\s", ""))
+          .contains(Base64.getEncoder().encodeToString(key.getEncoded()));
+    }
+    String saved = "\uFEFF" + pem.replace("\n", " \r\n  ") + "# a comment";
+
+    assertThatCode(
+            () ->
+                GivenCertificate.of(
+                    factory.toPkcs8(saved),
+                    saved,
+                    company.certificate(),
+                    List.of("Broker-0.Example.com", "fd00:0::1")))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void refusesGivenCertificatesThatDoNotWork() {
+    String ca = company.certificate();
+
+    assertThatThrownBy(() -> GivenCertificate.of(company.issue("other", HOSTS), pem, ca, HOSTS))
+        .hasMessageContaining("the key of another certificate");
+    assertThatThrownBy(() -> GivenCertificate.of(pem, pem, ca, List.of("a.b.example.com")))
+        .hasMessageContaining("also for [a.b.example.com]");
+    assertThatThrownBy(() -> GivenCertificate.of(pem, pem, "", HOSTS))
+        .hasMessageContaining("up to ca.crt or to a public CA");
+    assertThatThrownBy(() -> GivenCertificate.of(pem, "text", ca, HOSTS))
+        .hasMessageContaining("no certificate");
+    assertThatThrownBy(() -> factory.toPkcs8(ca)).hasMessageContaining("no private key");
+  }
+}

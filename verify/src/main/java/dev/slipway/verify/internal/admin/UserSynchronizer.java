@@ -1,0 +1,268 @@
+package dev.slipway.verify.internal.admin;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.plan.BrokerPlan;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.probe.SecurityRequests;
+import dev.slipway.core.probe.UserUpdate;
+import dev.slipway.verify.internal.request.Deadline;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/**
+ * Compares the ACLs, passwords and quotas of a cluster with those of the planned users, and changes
+ * them.
+ */
+final class UserSynchronizer {
+  private static final String USER = "User:";
+  private static final Duration RESPONSE = Duration.ofSeconds(30);
+  private static final int ITERATIONS = 4096;
+
+  private final Admin admin;
+  private final UserUpdate update;
+  private final ClusterPlan cluster;
+  private final List<UserPlan> users;
+  private final Set<String> managed = new HashSet<>(Set.of(USER + UserPlan.ANONYMOUS));
+  private final Set<AclBinding> acls = new HashSet<>();
+
+  UserSynchronizer(Admin admin, UserUpdate update) {
+    this.admin = admin;
+    this.update = update;
+    this.cluster = update.plan().cluster();
+    this.users = update.plan().allUsers();
+    Stream.concat(update.formerPrincipals().stream(), update.plan().principals().stream())
+        .forEach(principal -> managed.add(USER + principal));
+    users.forEach(user -> user.acls().forEach(acl -> acls.add(binding(user, acl))));
+  }
+
+  /** Returns what differs, by principal. */
+  Map<String, String> differences() throws ExecutionException, TimeoutException, IOException {
+    Map<String, String> differences = new TreeMap<>();
+    BiConsumer<String, Stream<String>> add =
+        (what, principals) ->
+            principals
+                .distinct()
+                .forEach(
+                    principal ->
+                        differences.merge(
+                            principal, "other " + what, (first, next) -> first + ", " + what));
+    Set<AclBinding> existing = aclsOf(0);
+    add.accept(
+        "ACLs",
+        Stream.concat(without(acls, existing), without(existing, acls))
+            .map(acl -> acl.entry().principal()));
+    add.accept("password", passwordChanges().stream().map(change -> USER + change.user()));
+    add.accept(
+        "quotas",
+        quotaChanges().stream()
+            .map(change -> USER + change.entity().entries().get(ClientQuotaEntity.USER)));
+    return differences;
+  }
+
+  /**
+   * Carries out the changes, and waits until each broker applies the ACLs and accepts the
+   * passwords.
+   */
+  void ensure(Deadline deadline) throws ExecutionException, TimeoutException, IOException {
+    List<ClientQuotaAlteration> quotas = quotaChanges();
+    if (!quotas.isEmpty()) {
+      KafkaAdmin.answer(admin.alterClientQuotas(quotas).all());
+    }
+    List<UserScramCredentialAlteration> passwords = passwordChanges();
+    // Kafka refuses two changes of the same user in one request.
+    for (UserScramCredentialAlteration change : passwords) {
+      KafkaAdmin.answer(admin.alterUserScramCredentials(List.of(change)).all());
+    }
+    Set<AclBinding> existing = aclsOf(0);
+    if (existing.equals(acls) && passwords.isEmpty()) {
+      return;
+    }
+    // New ACLs come first, since they may replace those that running clients need.
+    if (!existing.containsAll(acls)) {
+      KafkaAdmin.answer(admin.createAcls(without(acls, existing).toList()).all());
+    }
+    if (!acls.containsAll(existing)) {
+      KafkaAdmin.answer(
+          admin.deleteAcls(without(existing, acls).map(AclBinding::toFilter).toList()).all());
+    }
+    // Brokers apply passwords in the order of their changes.
+    Optional<String> last =
+        passwords.stream()
+            .filter(UserScramCredentialUpsertion.class::isInstance)
+            .map(UserScramCredentialAlteration::user)
+            .reduce((first, next) -> next);
+    for (BrokerPlan broker : cluster.brokers()) {
+      while (!aclsOf(broker.id()).equals(acls)
+          || (last.isPresent() && !acceptsPassword(broker.id(), last.get()).orElse(true))) {
+        if (!deadline.again()) {
+          throw new TimeoutException(
+              "broker " + broker.id() + " doesn't apply the ACLs and passwords of the users");
+        }
+      }
+    }
+  }
+
+  private boolean isManaged(String principal) {
+    return update.plan().spec().deleteOtherUsers() || managed.contains(principal);
+  }
+
+  private static <T> Stream<T> without(Set<T> all, Set<T> others) {
+    return all.stream().filter(one -> !others.contains(one));
+  }
+
+  private SecurityRequests requests(int broker, ListenerPlan listener, String user) {
+    return new SecurityRequests(
+        update.access().broker(broker, listener), update.access().as(user, listener), RESPONSE);
+  }
+
+  private Set<AclBinding> aclsOf(int broker) throws IOException {
+    return requests(broker, cluster.interBrokerListener(), MutualTls.ADMIN)
+        .acls()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "broker "
+                        + broker
+                        + " denies reading ACLs (expected: Slipway is a super user)"))
+        .stream()
+        .filter(acl -> isManaged(acl.principal()))
+        .map(UserSynchronizer::binding)
+        .collect(Collectors.toSet());
+  }
+
+  private static AclBinding binding(SecurityRequests.Acl acl) {
+    return new AclBinding(
+        new ResourcePattern(
+            ResourceType.fromCode(acl.resourceType()),
+            acl.name(),
+            PatternType.fromCode(acl.patternType())),
+        new AccessControlEntry(
+            acl.principal(),
+            acl.host(),
+            AclOperation.fromCode(acl.operation()),
+            AclPermissionType.fromCode(acl.permissionType())));
+  }
+
+  private static AclBinding binding(UserPlan user, AclPlan acl) {
+    return new AclBinding(
+        new ResourcePattern(
+            ResourceType.valueOf(acl.resource()),
+            acl.name(),
+            acl.isPrefix() ? PatternType.PREFIXED : PatternType.LITERAL),
+        new AccessControlEntry(
+            USER + user.principal(),
+            "*",
+            AclOperation.valueOf(acl.operation()),
+            AclPermissionType.ALLOW));
+  }
+
+  /**
+   * Checks a password by a login, since Kafka doesn't return it. The result is empty while no
+   * listener for passwords has an address.
+   */
+  private Optional<Boolean> acceptsPassword(int broker, String user) throws IOException {
+    for (ListenerPlan listener : cluster.listeners()) {
+      if (listener.security().accepts(Authentication.SCRAM_SHA_512)
+          && !cluster
+              .brokers()
+              .get(broker)
+              .listener(listener.kafkaName())
+              .advertised()
+              .comesLater()) {
+        return Optional.of(requests(broker, listener, user).authenticates());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<UserScramCredentialAlteration> passwordChanges()
+      throws ExecutionException, TimeoutException, IOException {
+    var existing = new TreeMap<>(KafkaAdmin.answer(admin.describeUserScramCredentials().all()));
+    List<UserScramCredentialAlteration> changes = new ArrayList<>();
+    for (UserPlan user : users) {
+      Optional<String> password = update.password(user.name());
+      if (password.isPresent()
+          && (existing.remove(user.name()) == null
+              || !acceptsPassword(0, user.name()).orElse(false))) {
+        changes.add(
+            new UserScramCredentialUpsertion(
+                user.name(),
+                new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS),
+                password.get()));
+      }
+    }
+    existing.keySet().removeIf(user -> !isManaged(USER + user));
+    existing.forEach(
+        (user, stored) ->
+            stored
+                .credentialInfos()
+                .forEach(
+                    credential ->
+                        changes.add(
+                            0, new UserScramCredentialDeletion(user, credential.mechanism()))));
+    return changes;
+  }
+
+  private List<ClientQuotaAlteration> quotaChanges() throws ExecutionException, TimeoutException {
+    Map<String, Map<String, Double>> existing = new HashMap<>();
+    KafkaAdmin.answer(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
+        .forEach(
+            (entity, quotas) -> {
+              String user = entity.entries().get(ClientQuotaEntity.USER);
+              if (user != null && entity.entries().size() == 1 && isManaged(USER + user)) {
+                existing.put(user, quotas);
+              }
+            });
+    Map<String, Map<String, Double>> wanted = new TreeMap<>();
+    existing.keySet().forEach(user -> wanted.put(user, Map.of()));
+    users.forEach(user -> wanted.put(user.principal(), user.quotas()));
+    List<ClientQuotaAlteration> changes = new ArrayList<>();
+    wanted.forEach(
+        (user, quotas) -> {
+          Map<String, Double> before = existing.getOrDefault(user, Map.of());
+          if (!before.equals(quotas)) {
+            changes.add(
+                new ClientQuotaAlteration(
+                    new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, user)),
+                    Stream.concat(before.keySet().stream(), quotas.keySet().stream())
+                        .distinct()
+                        .map(name -> new ClientQuotaAlteration.Op(name, quotas.get(name)))
+                        .toList()));
+          }
+        });
+    return changes;
+  }
+}
