@@ -2,6 +2,7 @@ package dev.slipway.it.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.dsl.Sentence;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,13 +77,15 @@ class ServerClassesTest {
       assertThat(java.toFile().setExecutable(true)).isTrue();
       System.setProperty("java.home", temp.toString());
       try {
-        runCluster(bundle.version, mode, temp.resolve("data-of-" + mode));
+        for (boolean secured : List.of(false, true)) {
+          runCluster(bundle.version, mode, secured, temp.resolve("data-of-" + mode + secured));
+          Files.readAllLines(list).stream()
+              .filter(line -> !line.matches(IGNORED_LINES))
+              .forEach(loaded::add);
+        }
       } finally {
         System.setProperty("java.home", home);
       }
-      Files.readAllLines(list).stream()
-          .filter(line -> !line.matches(IGNORED_LINES))
-          .forEach(loaded::add);
     }
     Files.write(bundle.list(), loaded, StandardCharsets.UTF_8);
   }
@@ -90,24 +94,33 @@ class ServerClassesTest {
    * Writes a record in a transaction and reads it with a group, as most tests do. Then stops the
    * nodes regularly, since a killed JVM loses the part of the list that it hasn't written yet.
    */
-  private static void runCluster(String version, MetadataMode mode, Path data) throws Exception {
+  private static void runCluster(String version, MetadataMode mode, boolean secured, Path data)
+      throws Exception {
+    Sentence cluster =
+        mode.begin("classes", 3)
+            .kafka(brokers -> brokers.brokers(3).version(version).topic("topic"));
     EmbeddedDeployment kafka =
         EmbeddedTarget.create()
             .withoutArchive()
             .dataIn(data)
             .deploy(
-                mode.begin("classes", 3)
-                    .kafka(brokers -> brokers.brokers(3).version(version).topic("topic"))
+                (secured
+                        ? cluster.secured(
+                            security -> security.user("writer", user -> user.produce("topic")))
+                        : cluster)
                     .build());
+    Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
+    settings.put("transactional.id", "writer");
     try (kafka;
         KafkaProducer<String, String> producer =
-            Clients.producer(
-                kafka.bootstrapServers(), Map.of("acks", "all", "transactional.id", "writer"))) {
+            Clients.producer(kafka.bootstrapServers(), settings)) {
       producer.initTransactions();
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("topic", "value")).get();
       producer.commitTransaction();
-      Clients.read(kafka.bootstrapServers(), "topic", 1);
+      if (!secured) {
+        Clients.read(kafka.bootstrapServers(), "topic", 1);
+      }
       List<EmbeddedNode> brokersFirst = new ArrayList<>(kafka.nodes());
       Collections.reverse(brokersFirst);
       brokersFirst.forEach(EmbeddedNode::stop);
