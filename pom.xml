@@ -417,6 +417,8 @@
               <!-- Made in the background, it would come and go between tests that look for what is left
                    behind: embedded's build makes it before the first test. -->
               <slipway.archive>prepared</slipway.archive>
+              <!-- Kafka's clients copy each PEM key into a key store in memory, whose encryption only takes time. -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
             </systemPropertyVariables>
           </configuration>
         </plugin>

@@ -172,7 +172,10 @@ public final class CredentialIssuer {
 
   private void renewable(String file, String name, String kind, List<String> hosts) {
     Optional<String> valid =
-        existing.find(file).filter(pem -> isIssuedBy(kind, pem) && !isDue(leaf(pem), now));
+        existing
+            .find(file)
+            .filter(
+                pem -> !now.equals(Instant.MAX) && isIssuedBy(kind, pem) && !isDue(leaf(pem), now));
     Set<String> all = new TreeSet<>(hosts);
     // Brokers advertise their former addresses until they restart.
     valid.ifPresent(pem -> all.addAll(Pem.hosts(leaf(pem))));

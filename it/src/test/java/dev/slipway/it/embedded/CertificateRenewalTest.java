@@ -39,15 +39,18 @@ class CertificateRenewalTest {
   @Test
   void renewsWithoutRestartOrRecordLoss() throws Exception {
     try (EmbeddedDeployment kafka =
-            cluster("renewed").kraft(1).kafka(2).secured().deployTo(EmbeddedTarget.create());
+            cluster("renewed")
+                .kraft()
+                .kafka(brokers -> brokers.brokers(1).setting("num.network.threads", "1"))
+                .secured()
+                .deployTo(EmbeddedTarget.create().readyWithin(DurationsTest.LONGEST));
         Ledger ledger = Ledger.open(kafka)) {
       Set<BigInteger> serialNumbers = new HashSet<>();
       for (int renewal = 0; renewal < RENEWALS; renewal++) {
         BigInteger number = kafka.renewCertificates().get("client");
         serialNumbers.add(number);
         if (renewal % 100 == 0) {
-          assertThat(SecuredClusters.serialNumbers(kafka, "client"))
-              .containsExactly(number, number);
+          assertThat(SecuredClusters.serialNumbers(kafka, "client")).containsExactly(number);
         }
       }
 

@@ -97,11 +97,16 @@ class DurationsTest {
             "Builder.interval",
             "Builder.patience",
             "Builder.retention",
+            // Uses TimeLimit.
+            "CertificateReloader.reload",
             "ClusterAdmin.change",
             "ClusterAdmin.changeAll",
             // Needs a cluster without ZooKeeper, so KraftTest tests it.
+            "ClusterAdmin.ensureMemberListeners",
             "ClusterAdmin.ensureMembers",
             "ClusterAdmin.ensureTopics",
+            // Called by a deployment with the rest of its limit; see CertificateRenewalTest.
+            "ClusterAdmin.ensureUsers",
             "ClusterAdmin.finishUpgrade",
             "ClusterAdmin.forgetOwnSettings",
             "ClusterAdmin.forgetTopicSettings",
