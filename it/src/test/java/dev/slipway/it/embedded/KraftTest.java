@@ -99,6 +99,7 @@ class KraftTest {
       try (ClusterAdmin admin =
           ClusterAdmin.Factory.load().open(DurationsTest.clientListener(kafka))) {
         assertThat(admin.ensureMembers(kafka.plan().voters(), DurationsTest.LONGEST)).isEmpty();
+        admin.ensureMemberListeners(List.of(), Map.of(), DurationsTest.LONGEST);
       }
       assertThatThrownBy(kafka::zookeeperConnect)
           .isInstanceOf(IllegalStateException.class)
@@ -108,6 +109,7 @@ class KraftTest {
 
   @Tag("thorough")
   @Test
+  @Tag("repeat")
   void reusesDataOfCombinedBrokers(@TempDir Path folder) throws Exception {
     deployTwiceWithSameData(MetadataMode.BROKERS, folder);
   }

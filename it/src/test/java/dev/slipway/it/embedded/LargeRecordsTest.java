@@ -112,6 +112,7 @@ class LargeRecordsTest {
 
   @ParameterizedTest
   @EnumSource(Layout.class)
+  @Tag("repeat")
   void reportsNodeOutOfHeap(Layout layout) {
     ClusterSpec spec =
         cluster("cramped")

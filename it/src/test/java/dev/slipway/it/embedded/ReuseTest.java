@@ -105,6 +105,7 @@ class ReuseTest {
    */
   @Test
   @Tag("thorough")
+  @Tag("repeat")
   void removesKafkaStreamsGroups() throws Exception {
     spec =
         cluster(name)
@@ -195,6 +196,7 @@ class ReuseTest {
    */
   @Test
   @Tag("thorough")
+  @Tag("repeat")
   void startsUnsharedClusterIfPathIsTooLong(@TempDir Path temp) throws Exception {
     Path deep = Files.createDirectories(temp.resolve("d".repeat(100)));
     try (OtherJvm program =
@@ -207,6 +209,7 @@ class ReuseTest {
 
   @Test
   @Tag("thorough")
+  @Tag("repeat")
   void survivesInterruptedThread() throws Exception {
     try (EmbeddedDeployment kafka = deploy(spec)) {
       Thread.currentThread().interrupt();
@@ -335,6 +338,7 @@ class ReuseTest {
 
   @Test
   @Tag("thorough")
+  @Tag("repeat")
   void startsAfterKilledLaunch() throws Exception {
     spec = ReuseProgram.spec(name);
     try (OtherJvm program = OtherJvm.of(ReuseProgram.class, List.of(), name)) {
@@ -469,6 +473,7 @@ class ReuseTest {
 
   @Test
   @Tag("thorough")
+  @Tag("repeat")
   void keepsFilesForInspection() throws Exception {
     EmbeddedDeployment kafka = deploy(spec);
     Path folder = kafka.folder();

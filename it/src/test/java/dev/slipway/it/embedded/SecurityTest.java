@@ -77,6 +77,7 @@ class SecurityTest {
 
   @Test
   @Tag("thorough")
+  @Tag("repeat")
   void reusesClusterWithZooKeeperAndPasswords() throws Exception {
     ClusterSpec spec =
         cluster("reused-secured")

@@ -67,6 +67,7 @@ class ZooKeeperDataLossTest {
    */
   @ParameterizedTest
   @MethodSource("startOrders")
+  @Tag("repeat")
   void losesNoRecordWhenTwoServersLoseData(List<Integer> servers, List<Integer> order)
       throws Exception {
     try (Ledger ledger = Ledger.open(kafka)) {

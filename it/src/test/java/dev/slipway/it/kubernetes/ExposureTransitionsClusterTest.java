@@ -111,6 +111,7 @@ class ExposureTransitionsClusterTest {
 
   /** Tests the transitions without ZooKeeper, where each of them restarts the brokers. */
   @Test
+  @Repeat
   void keepsBrokersReachableWithKraft() throws Exception {
     deployInTurn(
         cluster("moving-kraft")

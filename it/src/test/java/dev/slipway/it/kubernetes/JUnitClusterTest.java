@@ -52,6 +52,7 @@ class JUnitClusterTest {
   }
 
   @Test
+  @Repeat
   void reusesClusterOfEarlierRun() throws Exception {
     run("slipway.target", "kubernetes", "slipway.reuse", "true");
     String reused = real.registerNamespace(NAMESPACES.iterator().next());

@@ -102,6 +102,7 @@ class KubernetesNodesClusterTest {
    * cluster's objects are enough for it, so a quota prevents its pods.
    */
   @Test
+  @Repeat
   void keepsAddressesWhenNodesAreAdded() {
     real.createNamespace(NAME);
     real.client()

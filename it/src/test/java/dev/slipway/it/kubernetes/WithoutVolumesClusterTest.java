@@ -66,6 +66,7 @@ class WithoutVolumesClusterTest {
    */
   @ParameterizedTest
   @MethodSource("dev.slipway.it.dsl.MetadataMode#zooKeeper")
+  @Repeat
   void adjustsReplicasToNumberOfBrokers(MetadataMode mode) throws Exception {
     String name = real.registerNamespace(mode.named("two-three-two"));
     KubernetesTarget target = real.target();

@@ -109,6 +109,7 @@ class SettingConflictsTest {
   }
 
   @Test
+  @Tag("repeat")
   void keepsValidKafkaSettingsValid() throws Exception {
     checkKafkaSettings(Target.EMBEDDED);
   }

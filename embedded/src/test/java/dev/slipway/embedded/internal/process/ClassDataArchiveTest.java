@@ -231,6 +231,7 @@ class ClassDataArchiveTest {
   }
 
   @Test
+  @Tag("repeat")
   void createsArchiveAfterRequestingJvmExited() throws Exception {
     Files.delete(file);
     try (OtherJvm requester = OtherJvm.running(ArchiveProgram.class, cache, Duration.ofDays(1))) {

@@ -26,6 +26,7 @@ class ClusterTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("repeat")
   void startsAndRestartsSingleNodes(TestCluster.Layout layout, @TempDir Path temp)
       throws Exception {
     long begin = System.nanoTime();
@@ -61,6 +62,7 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("repeat")
   void startsClustersConcurrently(@TempDir Path temp) throws Exception {
     ExecutorService starters = Executors.newFixedThreadPool(4);
     try {
@@ -82,6 +84,7 @@ class ClusterTest {
   }
 
   @Test
+  @Tag("repeat")
   void restartsWithExistingData(@TempDir Path temp) throws Exception {
     Path data = temp.resolve("data");
     TopicsFile.Topic topic = new TopicsFile.Topic("kept", 3, 1, Map.of("retention.ms", "100000"));

@@ -21,6 +21,7 @@ class ParentDeathTest {
 
   @ParameterizedTest
   @CsvSource({"ONE_JVM, PAUSED", "JVM_PER_NODE, UP"})
+  @Tag("repeat")
   void cleansUpAfterKill(TestCluster.Layout layout, ParentProgram.State state, @TempDir Path temp)
       throws Exception {
     assertCleanupAfterKill(layout, state, temp);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoppedNodesTest {
 
   @Test
+  @Tag("repeat")
   void restartsKilledBroker(@TempDir Path temp) throws Exception {
     try (TestCluster cluster =
         TestCluster.prepare(temp, TestCluster.Layout.JVM_PER_NODE, 1, 2).up()) {
@@ -42,6 +43,7 @@ class StoppedNodesTest {
   }
 
   @Test
+  @Tag("repeat")
   void pausesAndResumes(@TempDir Path temp) throws Exception {
     try (TestCluster cluster =
         TestCluster.prepare(temp, TestCluster.Layout.JVM_PER_NODE, 1, 0).up()) {
