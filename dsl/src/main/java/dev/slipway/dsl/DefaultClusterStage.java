@@ -7,6 +7,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.SecuritySpec;
@@ -66,7 +67,7 @@ final class DefaultClusterStage implements VariedSentence {
   @Override
   public VariedSentence kraft(Consumer<? super KraftSpec.Builder> described) {
     KraftSpec.Builder varied =
-        spec.quorum() instanceof KraftSpec there ? there.toBuilder() : KraftSpec.builder();
+        MigrationSpec.controllersOf(spec).map(KraftSpec::toBuilder).orElseGet(KraftSpec::builder);
     described.accept(varied);
     KraftSpec kraft = varied.build();
     return with(Call.once("quorum", kraft, builder -> builder.quorum(kraft)));

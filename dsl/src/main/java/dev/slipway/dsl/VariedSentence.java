@@ -1,8 +1,12 @@
 package dev.slipway.dsl;
 
 import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.function.Consumer;
 
@@ -39,6 +43,21 @@ public interface VariedSentence extends MeshlessSentence {
    * @throws IllegalStateException if this part or a value in it is set twice
    */
   VariedSentence kraft(Consumer<? super KraftSpec.Builder> described);
+
+  /**
+   * Sets the number of KRaft controllers. Controllers that replace ZooKeeper get its storage, or
+   * that of the brokers if the servers aren't Slipway's. Deploying the result migrates the cluster.
+   *
+   * @throws IllegalArgumentException if the number is less than 1
+   * @throws IllegalStateException if the quorum is set twice
+   */
+  default VariedSentence kraft(int controllers) {
+    ClusterSpec spec = build();
+    NodeSpec former = spec.quorum() instanceof NodeSpec nodes ? nodes : spec.kafka();
+    StorageSpec storage =
+        MigrationSpec.controllersOf(spec).map(NodeSpec::storage).orElseGet(former::storage);
+    return kraft(kraft -> kraft.controllers(controllers).storage(storage));
+  }
 
   /**
    * Changes the configuration of the brokers.

@@ -1,11 +1,13 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PlannedSetting;
+import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.target.CertificateAuthority;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +45,16 @@ final class ClusterLauncher {
   private final EmbeddedOptions options;
   private final StartupTimings phases = new StartupTimings();
   private final ProcessDeadline limit;
+  private final Optional<Consumer<MetadataStores>> beforeBrokers;
 
   ClusterLauncher(ClusterSpec spec, EmbeddedOptions options) {
+    this(spec, options, Optional.empty());
+  }
+
+  /** Creates a launcher that may change the znodes before the brokers start. */
+  ClusterLauncher(
+      ClusterSpec spec, EmbeddedOptions options, Optional<Consumer<MetadataStores>> beforeBrokers) {
+    this.beforeBrokers = beforeBrokers;
     this.spec = spec;
     this.options = options;
     this.limit = ProcessDeadline.of("start", options.limit());
@@ -156,8 +167,18 @@ final class ClusterLauncher {
       if (options.reuse().isPresent()) {
         hosts.all().forEach(host -> limit.join(host.process().hold(chosen)));
       }
+      if (beforeBrokers.isPresent()) {
+        Map<String, EmbeddedNode> zookeeper = new LinkedHashMap<>(nodes);
+        zookeeper.values().removeIf(node -> node.role() != NodeRole.ZOOKEEPER);
+        new NodeStarter(plan, zookeeper, failures, limit).run();
+        beforeBrokers.get().accept(deployment.metadata(limit.left()));
+      }
       NodeStarter start = new NodeStarter(plan, nodes, failures, limit);
       phases.timed("start nodes", start::run);
+      if (spec.migration().isPresent()) {
+        // Brokers refuse changes while the metadata is copied.
+        phases.timed("migrate", () -> deployment.metadata(limit.left()).awaitPhase());
+      }
       if (!folder.isTemporary()) {
         writing(files, () -> files.takenUp(spec));
       }
@@ -219,7 +240,7 @@ final class ClusterLauncher {
    *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-966%3A+Eligible+Leader+Replicas">KIP-966</a>
    */
   private static Optional<PlannedSetting> keptWithMetadata(ClusterPlan plan) {
-    return plan.voters().isEmpty()
+    return !(plan.quorum() instanceof QuorumPlan.Kraft)
         ? Optional.empty()
         : plan.brokers().get(0).config().whenKnown().orElseThrow().settings().stream()
             .filter(setting -> setting.key().equals("min.insync.replicas"))
@@ -255,7 +276,7 @@ final class ClusterLauncher {
     if (workload.role() == NodeRole.ZOOKEEPER) {
       return NodeProcess.Kind.ZOOKEEPER;
     }
-    return plan.voters().isEmpty() ? NodeProcess.Kind.KAFKA : NodeProcess.Kind.KRAFT;
+    return plan.usesKraft(workload.role()) ? NodeProcess.Kind.KRAFT : NodeProcess.Kind.KAFKA;
   }
 
   private Map<String, EmbeddedNode> nodes(ClusterPlan plan, NodeProcesses hosts, DataFolder files) {

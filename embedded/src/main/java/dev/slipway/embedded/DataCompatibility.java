@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
@@ -24,7 +25,10 @@ record DataCompatibility(ClusterSpec left) {
     if (!next.name().equals(left.name())) {
       obstacles.add("name: " + next.name() + " (expected: " + left.name() + ")");
     }
-    if (!keepers(next).equals(keepers(left))) {
+    if (!KraftMigration.mayFollow(left, next)) {
+      obstacles.add(
+          "migration: in another phase (expected: no other deployment of the folder meanwhile)");
+    } else if (left.migration().isEmpty() && !keepers(next).equals(keepers(left))) {
       obstacles.add("metadata: kept by " + keepers(next) + " (expected: by " + keepers(left) + ")");
     }
     if (next.kafka().brokers() < left.kafka().brokers()) {

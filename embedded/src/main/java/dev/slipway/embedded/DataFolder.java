@@ -2,6 +2,7 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ConfigFile;
@@ -9,7 +10,6 @@ import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.PlannedSetting;
-import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.replica.MissingReplicas;
 import dev.slipway.core.target.ClusterId;
@@ -23,6 +23,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -96,7 +97,47 @@ final class DataFolder {
                 + "\n  fix: use another folder, or deploy the specification in "
                 + file);
       }
+      if (spec.migration().isPresent()) {
+        // Nodes change their data as soon as they start, so the phase is stored before.
+        takenUp(spec);
+      }
     }
+  }
+
+  /** Returns the specification to which the data belongs; empty if the folder is unused. */
+  Optional<ClusterSpec> stored() throws IOException {
+    Path file = root.resolve(SPEC);
+    return Files.exists(file) ? Optional.of(json().read(Files.readString(file))) : Optional.empty();
+  }
+
+  /** Stores the id with which the folders of KRaft nodes are formatted. */
+  void setClusterId(String id) throws IOException {
+    writeWhole(root.resolve(CLUSTER_ID), id + "\n");
+  }
+
+  /** Returns the existing folders of controllers. */
+  List<Path> controllers(String cluster) throws IOException {
+    try (Stream<Path> nodes = Files.list(root)) {
+      return nodes
+          .filter(
+              node ->
+                  node.getFileName()
+                      .toString()
+                      .matches(Pattern.quote(cluster) + "-controller-\\d+"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** Deletes the data of the controllers, and the brokers' copies of their log. */
+  private void deleteKraftData(ClusterPlan plan) throws IOException {
+    for (Path controller : controllers(plan.name())) {
+      FileTree.delete(controller);
+    }
+    for (BrokerPlan broker : plan.brokers()) {
+      FileTree.delete(Path.of(broker.folder(), "__cluster_metadata-0"));
+    }
+    Files.deleteIfExists(root.resolve(CLUSTER_ID));
   }
 
   /**
@@ -117,8 +158,9 @@ final class DataFolder {
    * earlier data.
    */
   Optional<MissingReplicas> missingReplicas(ClusterPlan plan) {
-    return before.map(
-        left -> MissingReplicas.of(plan, Files.exists(root.resolve(FROM_ONE_BROKER))));
+    return before
+        .filter(left -> plan.spec().migration().isEmpty())
+        .map(left -> MissingReplicas.of(plan, Files.exists(root.resolve(FROM_ONE_BROKER))));
   }
 
   /** Records that the missing replicas of the topics have been created. */
@@ -154,8 +196,15 @@ final class DataFolder {
     Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Writes the configuration of every node, and the list of topics. Existing data stays. */
+  /**
+   * Writes the configuration of every node, and the list of topics. Existing data stays, except
+   * that of KRaft in a rollback.
+   */
   void write(ClusterPlan plan) throws IOException {
+    if (MigrationSpec.phaseOf(plan.spec())
+        .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))) {
+      deleteKraftData(plan);
+    }
     boolean first = true;
     for (ServerPlan server : plan.servers()) {
       first &= !hasData(server);
@@ -173,8 +222,8 @@ final class DataFolder {
       // All addresses on this machine are known before a broker starts.
       writeKafka(broker, broker.config().whenKnown().orElseThrow());
     }
-    if (plan.quorum() instanceof QuorumPlan.Kraft kraft) {
-      for (ControllerPlan controller : kraft.controllers()) {
+    if (!plan.voters().isEmpty()) {
+      for (ControllerPlan controller : plan.controllers()) {
         writeKafka(controller, controller.config());
       }
       Path clusterId = root.resolve(CLUSTER_ID);

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -256,6 +257,11 @@ public final class EmbeddedDeployment implements Deployment {
         .forEach(
             failure -> notes.add(failure.nodeId() + " ended unexpectedly: " + failure.reason()));
     return new VerificationReport(report.cluster(), report.results(), notes, report.duration());
+  }
+
+  /** Returns the metadata in ZooKeeper and in the controllers. */
+  MetadataStores metadata(Duration limit) {
+    return new MetadataStores(plan(), new Loopback(), TimeLimit.in(limit));
   }
 
   private synchronized Verifier verifier() {

@@ -23,7 +23,8 @@ record EmbeddedOptions(
     Duration limit,
     ClassDataArchiveMode archive,
     Optional<DataSize> directMemory,
-    Optional<Duration> reuse) {
+    Optional<Duration> reuse,
+    boolean holdsBeforeFinalizing) {
   private static final Duration READY_LIMIT = Duration.ofMinutes(2);
 
   EmbeddedOptions {
@@ -46,7 +47,8 @@ record EmbeddedOptions(
         READY_LIMIT,
         archive,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /** Returns a copy with the changes that are made to a draft. */
@@ -61,7 +63,8 @@ record EmbeddedOptions(
         draft.limit,
         draft.archive,
         draft.directMemory,
-        draft.reuse);
+        draft.reuse,
+        draft.holdsBeforeFinalizing);
   }
 
   /** A mutable copy of the options. */
@@ -74,6 +77,7 @@ record EmbeddedOptions(
     ClassDataArchiveMode archive;
     Optional<DataSize> directMemory;
     Optional<Duration> reuse;
+    boolean holdsBeforeFinalizing;
 
     private Draft(EmbeddedOptions options) {
       this.processPerNode = options.processPerNode;
@@ -84,6 +88,7 @@ record EmbeddedOptions(
       this.archive = options.archive;
       this.directMemory = options.directMemory;
       this.reuse = options.reuse;
+      this.holdsBeforeFinalizing = options.holdsBeforeFinalizing;
     }
   }
 }

@@ -3,10 +3,13 @@ package dev.slipway.embedded;
 import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.MissingProviderException;
@@ -84,9 +87,9 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   /**
    * Keeps configuration, logs and data in the given folder, which is created if it does not exist,
    * and never deleted. The next deployment continues with the data, also with more brokers, other
-   * settings or a newer Kafka. Another cluster, and a second deployment at the same time, are
-   * refused. If unspecified, the cluster has a temporary folder, which is deleted when the
-   * deployment is closed.
+   * settings or a newer Kafka. Controllers instead of ZooKeeper migrate the data to KRaft. Another
+   * cluster, and a second deployment at the same time, are refused. If unspecified, the cluster has
+   * a temporary folder, which is deleted when the deployment is closed.
    */
   @CheckReturnValue
   public EmbeddedTarget dataIn(Path folder) {
@@ -212,6 +215,30 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
     return with(draft -> draft.reuse = Optional.of(TimeLimit.positive("patience", patience)));
   }
 
+  /**
+   * Stops the migration of a {@linkplain #dataIn data folder} to KRaft before its last phase, so
+   * that deploying the specification with ZooKeeper rolls it back. If unspecified, a deployment
+   * completes the migration.
+   */
+  @CheckReturnValue
+  public EmbeddedTarget holdBeforeFinalizing() {
+    return with(draft -> draft.holdsBeforeFinalizing = true);
+  }
+
+  /**
+   * Migrates a copy of the metadata in the {@linkplain #dataIn data folder} to KRaft. The cluster
+   * is started once to read it.
+   *
+   * @throws IllegalArgumentException if deploying the specification wouldn't begin a migration
+   */
+  @CheckReturnValue
+  public Rehearsal rehearse(ClusterSpec spec) {
+    return FolderMigration.of(spec, options)
+        .filter(folder -> folder.migration().begins())
+        .orElseThrow(() -> KraftMigration.nothingToRehearse(spec))
+        .rehearse();
+  }
+
   private EmbeddedTarget with(Consumer<EmbeddedOptions.Draft> change) {
     return new EmbeddedTarget(options.with(change));
   }
@@ -233,6 +260,15 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @Override
   public EmbeddedDeployment deploy(ClusterSpec spec) {
+    return FolderMigration.of(spec, options)
+        .map(FolderMigration::run)
+        .orElseGet(
+            () ->
+                launch(
+                    spec.migration().isPresent() ? MigrationCopies.withoutMigration(spec) : spec));
+  }
+
+  private EmbeddedDeployment launch(ClusterSpec spec) {
     boolean isReused = options.reuse().isPresent() && ListenerNeeds.of(spec).namedPorts().isEmpty();
     return isReused
         ? new ReusedClusterLauncher(spec, options).run()

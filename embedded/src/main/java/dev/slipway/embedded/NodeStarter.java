@@ -4,6 +4,7 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PlannedSetting;
+import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.NotReadyException;
@@ -44,10 +45,12 @@ final class NodeStarter {
     this.limit = limit;
   }
 
-  /** Starts all nodes at the same time, since brokers wait for the quorum by themselves. */
+  /** Starts all stopped nodes at the same time, since brokers wait for the quorum by themselves. */
   void run() {
     Map<String, CompletableFuture<@Nullable Void>> started = new LinkedHashMap<>();
-    nodes.forEach((name, node) -> started.put(name, node.begin()));
+    nodes.values().stream()
+        .filter(node -> node.state() == EmbeddedNode.State.STOPPED)
+        .forEach(node -> started.put(node.name(), node.begin()));
     CompletableFuture<?>[] futures = started.values().toArray(CompletableFuture[]::new);
     try {
       limit.join(allOrFirstFailure(futures));
@@ -156,7 +159,7 @@ final class NodeStarter {
               .thenCompose(nothing -> awaitMetadata(List.of()))
               .thenCompose(nothing -> addReplicas(process, bootstrap, missing.get()));
     }
-    if (isKept && !plan.voters().isEmpty()) {
+    if (isKept && plan.quorum() instanceof QuorumPlan.Kraft) {
       settled = settled.thenCompose(nothing -> process.upgradeFeatures(bootstrap, limit.left()));
     }
 

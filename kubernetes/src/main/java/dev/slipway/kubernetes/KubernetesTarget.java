@@ -2,6 +2,7 @@ package dev.slipway.kubernetes;
 
 import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.json.MalformedSpecException;
+import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
@@ -17,6 +18,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.internal.advice.EnvironmentReader;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
+import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.manifest.Manifests;
@@ -143,8 +145,9 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * Defers the finalization of upgrades to a newer version of Kafka. The nodes run the new version,
    * but the cluster keeps the protocol and feature versions of the old one, so the old version can
    * be deployed again. The next deployment without this option finalizes the upgrade, after which a
-   * downgrade is impossible. If unspecified, a deployment finalizes the upgrade itself, once every
-   * node runs the newer version.
+   * downgrade is impossible. A migration from ZooKeeper to KRaft likewise stops while it can be
+   * rolled back. If unspecified, a deployment finalizes the upgrade itself, once every node runs
+   * the newer version.
    *
    * @see <a href="https://kafka.apache.org/39/documentation.html#upgrade">Kafka: upgrading</a>
    */
@@ -299,6 +302,19 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   @CheckReturnValue
   public Changes diff(ClusterSpec spec) {
     return ClusterDeployer.diff(spec, TargetContext.of(options));
+  }
+
+  /**
+   * Copies the metadata of a cluster with ZooKeeper into child JVMs of this machine, and migrates
+   * the copy to KRaft. No record is read, and the cluster isn't changed. Needs the artifact {@code
+   * slipway-embedded}.
+   *
+   * @throws IllegalArgumentException if deploying the specification wouldn't begin a migration
+   * @throws NotReadyException if ZooKeeper can't be read
+   */
+  @CheckReturnValue
+  public Rehearsal rehearse(ClusterSpec spec) {
+    return MigrationPlanner.rehearse(spec, TargetContext.of(options));
   }
 
   /**

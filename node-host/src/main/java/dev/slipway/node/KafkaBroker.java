@@ -65,7 +65,8 @@ final class KafkaBroker implements HostedServer {
   private KafkaServer startedUp(KafkaConfig parsed) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(10L * parsed.zkSessionTimeoutMs()));
     while (true) {
-      KafkaServer broker = new KafkaServer(parsed, Time.SYSTEM, Option.empty(), false);
+      KafkaServer broker =
+          new KafkaServer(parsed, Time.SYSTEM, Option.empty(), parsed.migrationEnabled());
       server = broker;
       try {
         broker.startup();

@@ -142,15 +142,19 @@ public final class ClusterVerifier implements Verifier {
   }
 
   private static void quorum(ClusterPlan plan, Access access, ProbeRunner tasks, Deadline settled) {
-    if (plan.quorum() instanceof QuorumPlan.Existing existing) {
-      tasks.begin(
-          ExistingQuorumProbe.NAME,
-          "zookeeper",
-          () -> new ExistingQuorumProbe(existing.servers(), access).run(settled));
-    } else if (plan.voters().isEmpty()) {
+    plan.quorum()
+        .find(QuorumPlan.Existing.class)
+        .ifPresent(
+            existing ->
+                tasks.begin(
+                    ExistingQuorumProbe.NAME,
+                    "zookeeper",
+                    () -> new ExistingQuorumProbe(existing.servers(), access).run(settled)));
+    if (!plan.servers().isEmpty()) {
       tasks.begin(
           "quorum", "zookeeper", () -> new QuorumProbes(plan.servers(), access).run(settled));
-    } else {
+    }
+    if (!plan.voters().isEmpty()) {
       tasks.begin("quorum", "kafka", () -> new ControllerProbe(plan, access).run(settled));
     }
   }

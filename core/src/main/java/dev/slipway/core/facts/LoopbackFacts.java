@@ -4,6 +4,7 @@ import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
@@ -60,16 +61,18 @@ public abstract non-sealed class LoopbackFacts implements TargetFacts {
    */
   public static int portsNeeded(ClusterSpec spec) {
     ListenerNeeds needs = ListenerNeeds.of(spec);
-    return ofQuorum(spec, needs) + needs.brokers() * (PORTS_OF_A_BROKER + needs.chosenPorts());
+    return ofQuorum(spec, needs)
+        + MigrationSpec.controllersOf(spec)
+            .map(kraft -> Math.min(KraftSpec.MOST_CONTROLLERS, kraft.controllers()))
+            .orElse(0)
+        + needs.brokers() * (PORTS_OF_A_BROKER + needs.chosenPorts());
   }
 
   private static int ofQuorum(ClusterSpec spec, ListenerNeeds needs) {
     if (spec.quorum() instanceof ZooKeeperSpec zookeeper) {
       return Math.min(ZooKeeperSpec.MOST_SERVERS, zookeeper.servers()) * PORTS_OF_A_SERVER;
     }
-    if (spec.quorum() instanceof KraftSpec kraft) {
-      return Math.min(KraftSpec.MOST_CONTROLLERS, kraft.controllers());
-    }
+
     return spec.quorum() instanceof CombinedKraft ? needs.brokers() : 0;
   }
 

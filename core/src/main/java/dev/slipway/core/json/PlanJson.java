@@ -136,11 +136,17 @@ public final class PlanJson {
   }
 
   private static JsonNode servers(JsonNode tree) {
-    return tree.path(QUORUM).path("servers");
+    return quorum(tree, "zookeeper").path("servers");
   }
 
   private static JsonNode controllers(JsonNode tree) {
-    return tree.path(QUORUM).path("controllers");
+    return quorum(tree, "kraft").path("controllers");
+  }
+
+  /** Returns the quorum, or one of the two that a cluster has during a migration. */
+  private static JsonNode quorum(JsonNode tree, String name) {
+    JsonNode quorum = tree.path(QUORUM);
+    return quorum.has(name) ? quorum.path(name) : quorum;
   }
 
   private static void withhold(JsonNode setting) {

@@ -10,7 +10,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
-import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -111,6 +110,9 @@ record WorkloadDocument(
     if (roles.contains(NodeRole.BROKER)) {
       return spec.kafka();
     }
+    if (roles.contains(NodeRole.CONTROLLER) && spec.migration().isPresent()) {
+      return spec.migration().get().controllers();
+    }
     if (spec.quorum() instanceof NodeSpec launched) {
       return launched;
     }
@@ -121,10 +123,7 @@ record WorkloadDocument(
   private List<NodePlan> nodes(ClusterPlan plan) {
     return switch (Collections.max(roles)) {
       case BROKER -> List.copyOf(plan.brokers());
-      case CONTROLLER ->
-          plan.quorum() instanceof QuorumPlan.Kraft kraft
-              ? List.copyOf(kraft.controllers())
-              : List.of();
+      case CONTROLLER -> List.copyOf(plan.controllers());
       case ZOOKEEPER -> List.copyOf(plan.servers());
     };
   }

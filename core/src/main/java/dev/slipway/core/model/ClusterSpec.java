@@ -34,12 +34,19 @@ public abstract class ClusterSpec {
    * unspecified, {@value #DEFAULT_NAME}.
    */
   @Value.Default
-  @Format(TextFormat.CLUSTER_NAME) public String name() {
+  @Format(TextFormat.CLUSTER_NAME)
+  public String name() {
     return DEFAULT_NAME;
   }
 
   /** The quorum that stores the metadata: ZooKeeper servers or KRaft controllers. */
   public abstract MetadataQuorum quorum();
+
+  /**
+   * The state of a migration from ZooKeeper to KRaft, which deployments store. A deployment of a
+   * specification with this attribute migrates until that phase. If unspecified, none.
+   */
+  public abstract Optional<MigrationSpec> migration();
 
   /** The brokers. */
   public abstract KafkaSpec kafka();
@@ -122,6 +129,7 @@ public abstract class ClusterSpec {
     return SpecPrinter.of("ClusterSpec")
         .value("name", name())
         .value("quorum", quorum())
+        .optional("migration", migration())
         .value("kafka", kafka())
         .optional("mesh", mesh())
         .list("listeners", listeners())
@@ -141,6 +149,9 @@ public abstract class ClusterSpec {
 
     /** Sets {@link ClusterSpec#quorum()}. */
     Builder quorum(MetadataQuorum quorum);
+
+    /** Sets {@link ClusterSpec#migration()}. */
+    Builder migration(MigrationSpec migration);
 
     /** Sets {@link ClusterSpec#quorum()} to new ZooKeeper servers. */
     default Builder zookeeper(Consumer<? super ZooKeeperSpec.Builder> described) {

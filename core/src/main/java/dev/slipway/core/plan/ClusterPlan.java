@@ -1,6 +1,7 @@
 package dev.slipway.core.plan;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.VersionedSpec;
 import dev.slipway.core.problem.Problem;
@@ -70,17 +71,35 @@ public record ClusterPlan(
    * used.
    */
   public List<ServerPlan> servers() {
-    return quorum instanceof QuorumPlan.Launched launched ? launched.servers() : List.of();
+    return quorum
+        .find(QuorumPlan.Launched.class)
+        .map(QuorumPlan.Launched::servers)
+        .orElse(List.of());
   }
 
   /** Returns the members of the KRaft quorum. It is empty if the cluster uses ZooKeeper. */
   public List<VoterPlan> voters() {
-    return quorum instanceof QuorumPlan.Kraft kraft ? kraft.voters() : List.of();
+    return quorum.find(QuorumPlan.Kraft.class).map(QuorumPlan.Kraft::voters).orElse(List.of());
+  }
+
+  /** Returns the dedicated KRaft controllers to launch. */
+  public List<ControllerPlan> controllers() {
+    return quorum.find(QuorumPlan.Kraft.class).map(QuorumPlan.Kraft::controllers).orElse(List.of());
+  }
+
+  /**
+   * Returns whether the nodes of a role run in KRaft mode. In a migration, controllers do before
+   * brokers.
+   */
+  public boolean usesKraft(NodeRole role) {
+    return workload(role)
+        .flatMap(nodes -> nodes.nodes().get(0).config().value("process.roles"))
+        .isPresent();
   }
 
   /** Returns the cluster id in KRaft mode, if the plan contains it. */
   public Optional<String> clusterId() {
-    return quorum instanceof QuorumPlan.Kraft kraft ? kraft.clusterId() : Optional.empty();
+    return quorum.find(QuorumPlan.Kraft.class).flatMap(QuorumPlan.Kraft::clusterId);
   }
 
   /**
@@ -236,7 +255,8 @@ public record ClusterPlan(
    *     updating broker configs</a>
    */
   public boolean listenersChangeLive() {
-    return voters().isEmpty()
+    return (voters().isEmpty()
+            || MigrationSpec.phaseOf(spec).equals(Optional.of(MigrationSpec.Phase.CONTROLLERS)))
         && SecurityPlan.of(this).isEmpty()
         && !advertises(AddressSource.OWN_MACHINE);
   }

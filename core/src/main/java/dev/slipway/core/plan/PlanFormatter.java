@@ -55,7 +55,10 @@ final class PlanFormatter {
           : count(kraft.controllers().size(), "controller");
     }
     int servers = plan.servers().size();
-    return servers == 0 ? "an existing ZooKeeper" : count(servers, "ZooKeeper server");
+    return (servers == 0 ? "an existing ZooKeeper" : count(servers, "ZooKeeper server"))
+        + (plan.controllers().isEmpty()
+            ? ""
+            : ", " + count(plan.controllers().size(), "controller"));
   }
 
   /** Returns a number with its noun, such as {@code 3 servers}. */
@@ -63,8 +66,11 @@ final class PlanFormatter {
     return count + " " + what + (count == 1 ? "" : "s");
   }
 
-  private void nodes() {
-    if (plan.quorum() instanceof QuorumPlan.Launched launched) {
+  private void quorum(QuorumPlan quorum) {
+    if (quorum instanceof QuorumPlan.Migrating both) {
+      quorum(both.zookeeper());
+      quorum(both.kraft());
+    } else if (quorum instanceof QuorumPlan.Launched launched) {
       List<List<String>> rows = new ArrayList<>();
       rows.add(List.of("id", "server", "clients", "peers", "election"));
       launched
@@ -79,7 +85,7 @@ final class PlanFormatter {
                           Integer.toString(server.peer().port()),
                           Integer.toString(server.election().port()))));
       table("ZooKeeper", rows);
-    } else if (plan.quorum() instanceof QuorumPlan.Kraft kraft) {
+    } else if (quorum instanceof QuorumPlan.Kraft kraft) {
       List<List<String>> rows = new ArrayList<>();
       rows.add(List.of("id", "listens on"));
       kraft
@@ -91,9 +97,13 @@ final class PlanFormatter {
           rows);
     } else {
       page.append("\nZooKeeper\n  ")
-          .append(PrintableText.escaped(plan.quorum().zookeeperConnect().orElse("")))
+          .append(PrintableText.escaped(quorum.zookeeperConnect().orElse("")))
           .append('\n');
     }
+  }
+
+  private void nodes() {
+    quorum(plan.quorum());
   }
 
   private void listeners() {
@@ -145,11 +155,9 @@ final class PlanFormatter {
 
   private void settings() {
     config("Settings of every server", plan.servers().stream().map(ServerPlan::config).toList());
-    if (plan.quorum() instanceof QuorumPlan.Kraft kraft) {
-      config(
-          "Settings of every controller",
-          kraft.controllers().stream().map(ControllerPlan::config).toList());
-    }
+    config(
+        "Settings of every controller",
+        plan.controllers().stream().map(ControllerPlan::config).toList());
     config("Settings of every broker", plan.brokers().stream().map(BrokerPlan::config).toList());
   }
 

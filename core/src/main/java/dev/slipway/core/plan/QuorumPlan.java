@@ -3,6 +3,7 @@ package dev.slipway.core.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The plan of the quorum that stores the metadata. */
 public sealed interface QuorumPlan {
@@ -83,6 +84,31 @@ public sealed interface QuorumPlan {
     public boolean awaitsMembers() {
       return canChange() && !members.equals(voters);
     }
+  }
+
+  /**
+   * Both quorums of a cluster that migrates from ZooKeeper to KRaft.
+   *
+   * @param zookeeper the ZooKeeper servers
+   * @param kraft the controllers
+   */
+  record Migrating(QuorumPlan zookeeper, Kraft kraft) implements QuorumPlan {
+    @Override
+    public Optional<String> zookeeperConnect() {
+      return zookeeper.zookeeperConnect();
+    }
+  }
+
+  /**
+   * Returns this quorum if it has the given type, or that one of the two quorums of a migration.
+   */
+  default <Q extends QuorumPlan> Optional<Q> find(Class<Q> type) {
+    return (this instanceof Migrating both
+            ? Stream.of(this, both.zookeeper, both.kraft)
+            : Stream.of(this))
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
   }
 
   private static String joined(List<Endpoint> servers) {

@@ -2,6 +2,8 @@ package dev.slipway.core.planning;
 
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -18,10 +20,12 @@ import dev.slipway.core.planning.internal.check.SecurityChecks;
 import dev.slipway.core.planning.internal.check.VersionChecks;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
+import dev.slipway.core.planning.internal.quorum.MigratingQuorum;
 import dev.slipway.core.planning.internal.quorum.Quorum;
 import dev.slipway.core.planning.internal.quorum.WorkloadPlanner;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,14 +71,44 @@ public final class Planner {
     static Draft of(ClusterSpec spec, TargetFacts facts) {
       PlanningContext inputs = PlanningContext.of(spec, facts);
       AddressScheme addresses = AddressScheme.of(inputs);
-      Quorum quorum = Quorum.of(inputs, addresses);
-      ListenerPlanner listenerPlanner = new ListenerPlanner(inputs, addresses);
+      if (spec.migration().isPresent() && inputs.kraft().isPresent()) {
+        return migrating(inputs, addresses, spec.migration().get());
+      }
+      Draft draft = unchecked(inputs, inputs, addresses, Quorum.of(inputs, addresses));
+      Checks.run(inputs, draft.quorum, draft.listeners, draft.brokers, draft.problems);
+      return draft;
+    }
+
+    /**
+     * Returns the draft of a phase, with the problems of the clusters before and after the
+     * migration.
+     */
+    private static Draft migrating(
+        PlanningContext inputs, AddressScheme addresses, MigrationSpec migration) {
+      Draft before = of(MigrationCopies.withoutMigration(inputs.spec()), inputs.facts());
+      if (before.inputs.controllers() > 0) {
+        return before;
+      }
+      Draft after =
+          of(MigrationCopies.withKraft(inputs.spec(), migration.controllers()), inputs.facts());
+      MigratingQuorum quorum =
+          new MigratingQuorum(migration.phase(), before.inputs, after.inputs, addresses);
+      Draft draft = unchecked(inputs, quorum.brokerInputs(), addresses, quorum);
+      Stream.concat(
+              before.problems.sorted().stream(),
+              after.problems.sorted().stream()
+                  .filter(problem -> problem.code() != ProblemCode.KEEPER_CHANGED))
+          .forEach(draft.problems::add);
+      return draft;
+    }
+
+    private static Draft unchecked(
+        PlanningContext inputs, PlanningContext ofBrokers, AddressScheme addresses, Quorum quorum) {
+      ListenerPlanner listenerPlanner = new ListenerPlanner(ofBrokers, addresses);
       List<ListenerPlan> listeners = listenerPlanner.listeners();
       List<BrokerPlan> brokers =
-          new BrokerPlanner(inputs, addresses, listenerPlanner, listeners, quorum).brokers();
-      ProblemList problems = new ProblemList();
-      Checks.run(inputs, quorum, listeners, brokers, problems);
-      return new Draft(inputs, quorum, listeners, brokers, problems);
+          new BrokerPlanner(ofBrokers, addresses, listenerPlanner, listeners, quorum).brokers();
+      return new Draft(inputs, quorum, listeners, brokers, new ProblemList());
     }
 
     ClusterPlan plan() {

@@ -284,12 +284,14 @@ final class Rules {
                       BASE + "core.probe.TlsSockets",
                       BASE + "core.probe.SecurityRequests",
                       BASE + "core.probe.Pem",
+                      BASE + "core.probe.ZooKeeperClient",
                       BASE + "core.configuration.UserFile",
                       BASE + "core.configuration.UserFolder"))
                   .as("neither connect to nodes nor read the user's file"))
           .should()
-          // A Path names a file, like a string, and opens none.
-          .dependOnClassesThat(IO_CLASSES.and(not(within("java.nio.file.Path"))))
+          // A Path names a file, like a string, and opens none. URLDecoder converts text.
+          .dependOnClassesThat(
+              IO_CLASSES.and(not(within("java.nio.file.Path", "java.net.URLDecoder"))))
           .because("core consists of values and functions, and of clients that check nodes");
 
   static final ArchRule CORE_USES_NO_CLIENT_LIBRARIES =

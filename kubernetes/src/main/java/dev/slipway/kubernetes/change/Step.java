@@ -100,6 +100,8 @@ public record Step(Kind kind, String subject, List<Change> changes) {
      * Finalizes an upgrade of Kafka and restarts the brokers, once all of them run the new version.
      */
     FINISH("finish", "one at a time; a downgrade is not possible afterwards"),
+    /** Runs a phase of a migration from ZooKeeper to KRaft, or of its rollback. */
+    MIGRATE("migration phase", "the metadata is checked before the next one"),
     /** Repeats all these steps for the next stage of a change that takes several stages. */
     REPEAT("repeat the steps", "as above"),
     /** Deletes namespaces that were created for the cluster. */

@@ -87,9 +87,12 @@ public final class OwnerObject {
     data.put(NAMESPACES, String.join(" ", NamespaceObjects.names(context)));
     data.put(SPEC, referring(json.write(context.plan().spec()), context, workloads));
     context.plan().clusterId().ifPresent(id -> data.put(CLUSTER_ID, id));
-    if (context.plan().quorum() instanceof QuorumPlan.Kraft kraft && kraft.canChange()) {
-      data.put(MEMBERS, Integer.toString(kraft.members().size()));
-    }
+    context
+        .plan()
+        .quorum()
+        .find(QuorumPlan.Kraft.class)
+        .filter(QuorumPlan.Kraft::canChange)
+        .ifPresent(kraft -> data.put(MEMBERS, Integer.toString(kraft.members().size())));
     if (context.plan().complete()) {
       String plan = PlanJson.of(json).write(context.plan());
       if (plan.getBytes(StandardCharsets.UTF_8).length <= LONGEST_PLAN) {

@@ -26,7 +26,10 @@ final class SecretReferences {
    */
   static void put(JsonNode spec, RenderContext context, List<Workload> workloads) {
     for (Workload workload : workloads) {
-      JsonNode node = spec.path(workload.role() == NodeRole.BROKER ? "kafka" : "quorum");
+      JsonNode node =
+          workload.role() == NodeRole.CONTROLLER && spec.has("migration")
+              ? spec.at("/migration/controllers")
+              : spec.path(workload.role() == NodeRole.BROKER ? "kafka" : "quorum");
       String namespace = context.namespace(workload.role());
       NodeContainer container = NodeContainer.of(workload, context);
       replace(

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
@@ -68,12 +69,16 @@ final class Volumes {
     if (!(workload.storage() instanceof StorageSpec.Persistent persistent)) {
       return List.of();
     }
-    return List.of(
-        claim(
-            context.selector(workload.role()), metadata(workload.cluster().quorum()), persistent));
+    return List.of(claim(context.selector(workload.role()), metadata(workload), persistent));
   }
 
-  private static Map<String, String> metadata(QuorumPlan quorum) {
+  private static Map<String, String> metadata(Workload workload) {
+    // The claims of brokers change only when a migration can't be rolled back.
+    QuorumPlan quorum =
+        workload.cluster().quorum() instanceof QuorumPlan.Migrating both
+                && workload.role() == NodeRole.CONTROLLER
+            ? both.kraft()
+            : workload.cluster().quorum();
     Map<String, String> annotations = new TreeMap<>();
     if (quorum instanceof QuorumPlan.Kraft kraft) {
       kraft.clusterId().ifPresent(id -> annotations.put(Labels.CLUSTER_ID, id));

@@ -4,6 +4,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.observe.ClusterIds;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.FieldManagers;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * from a former cluster.
  *
  * @param claims the existing claims that have to be enlarged, with their new size
- * @param sets the existing StatefulSets with smaller claim templates
+ * @param sets the existing StatefulSets whose claim templates are smaller, or lack the cluster id
  * @param growing the claims whose volumes don't have the requested size yet
  * @see <a
  *     href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims">Kubernetes:
@@ -74,7 +75,7 @@ public record VolumeExpansion(
                       .like(set)
                       .map(StatefulSet.class::cast)
                       .map(there -> new GrowingSet(there, templates(set.getSpec())))
-                      .filter(GrowingSet::makesSmaller);
+                      .filter(there -> there.makesSmaller() || there.lacksClusterId());
               grows.ifPresent(sets::add);
               for (PersistentVolumeClaim template : templates(set.getSpec())) {
                 observed
@@ -84,7 +85,8 @@ public record VolumeExpansion(
                         claim -> {
                           int ordinal = ordinal(set, template, claim).getAsInt();
                           PersistentVolumeClaim requested = claim;
-                          if (grows.isPresent() && isLarger(template, claim)) {
+                          if (grows.filter(GrowingSet::makesSmaller).isPresent()
+                              && isLarger(template, claim)) {
                             requested = enlarged(claim, template);
                             claims.add(requested);
                           }
@@ -264,7 +266,9 @@ public record VolumeExpansion(
       applier.apply(List.of(set.anew()));
       FieldManagers.restore(client, set.there());
     }
-    tracker.report("volumes", "claims enlarged: " + claims.size());
+    tracker.report(
+        "volumes",
+        claims.isEmpty() ? "claim templates replaced" : "claims enlarged: " + claims.size());
   }
 
   /**
@@ -318,6 +322,13 @@ public record VolumeExpansion(
     boolean makesSmaller() {
       return VolumeExpansion.templates(there.getSpec()).stream()
           .anyMatch(now -> like(now).filter(template -> isLarger(template, now)).isPresent());
+    }
+
+    /** Checks whether the templates are those from before a migration to KRaft. */
+    boolean lacksClusterId() {
+      return VolumeExpansion.templates(there.getSpec()).stream()
+          .anyMatch(
+              now -> ClusterIds.of(now).isEmpty() && like(now).flatMap(ClusterIds::of).isPresent());
     }
 
     private Optional<PersistentVolumeClaim> like(PersistentVolumeClaim now) {

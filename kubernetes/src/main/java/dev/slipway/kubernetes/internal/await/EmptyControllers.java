@@ -46,8 +46,9 @@ final class EmptyControllers {
    */
   static Optional<Loss> of(
       ClusterPlan plan, Predicate<String> waits, Function<String, List<String>> log) {
-    return DataValidation.of(plan)
+    return DataValidation.of(plan).stream()
         .filter(nodes -> nodes.roles().contains(NodeRole.CONTROLLER))
+        .findFirst()
         .flatMap(controllers -> of(controllers, waits, log));
   }
 

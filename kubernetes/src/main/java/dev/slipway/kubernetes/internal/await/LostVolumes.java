@@ -69,7 +69,7 @@ final class LostVolumes {
     List<String> gone = nodes(workload);
     long all = had(workload).count();
     long left = all - gone.size();
-    boolean votes = DataValidation.of(plan).filter(workload::equals).isEmpty();
+    boolean votes = !DataValidation.of(plan).contains(workload);
     if (workload.roles().contains(NodeRole.CONTROLLER) && left * 2 <= all && votes) {
       return new Loss(
           gone,

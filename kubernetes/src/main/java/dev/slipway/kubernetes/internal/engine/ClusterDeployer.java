@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -9,6 +10,7 @@ import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
+import dev.slipway.kubernetes.internal.planning.MigrationChanges;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.SecurityMigration;
 import dev.slipway.kubernetes.internal.planning.Upgrade;
@@ -68,6 +70,12 @@ public final class ClusterDeployer {
     try (RequestExecutor requests = new RequestExecutor()) {
       DeployContext context = DeployContext.of(spec, target, requests);
       RenderedPlan rendered = context.planner().first().rendered();
+      if (rendered.plan().spec().migration().isPresent()) {
+        throw new ApplyException(
+            "Cluster '"
+                + spec.name()
+                + "': a migration to KRaft has no manifests, since its phases need checks and changes in ZooKeeper\n  fix: use deploy(...)");
+      }
       new Preconditions(context).requirePorts(rendered);
       return rendered.manifests();
     }
@@ -96,6 +104,9 @@ public final class ClusterDeployer {
                   .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
                   .refusing(context.applier().withoutNamespace(difference.objects().keySet())));
       ClusterSpec first = stage.plan().spec();
+      if (first.migration().isPresent()) {
+        return MigrationChanges.inPhases(changes, stage);
+      }
       return ZooKeeperResizer.inStages(
           SecurityMigration.inStages(
               Upgrade.inTwoStages(changes, first, stage.goal()), first, stage.goal()),
@@ -199,10 +210,15 @@ public final class ClusterDeployer {
     }
   }
 
-  /** Reports a completed stage. Each stage between plaintext and TLS has the whole time limit. */
+  /**
+   * Reports a completed stage. Each stage of a migration, to KRaft or between plaintext and TLS,
+   * has the whole time limit.
+   */
   private void beginNextStage(DesiredState completed) {
     int security = SecurityMigration.stage(completed.plan().spec());
-    if (security != SecurityMigration.stage(completed.goal())) {
+    if (completed.plan().spec().migration().isPresent()) {
+      context.tracker().beginAnew();
+    } else if (security != SecurityMigration.stage(completed.goal())) {
       context
           .tracker()
           .report("security", "stage " + security + " between plaintext and TLS is complete");

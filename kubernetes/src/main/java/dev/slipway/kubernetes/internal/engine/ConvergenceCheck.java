@@ -61,6 +61,7 @@ record ConvergenceCheck(DeployContext context, KubernetesAccess access, Differen
   private boolean isSettled(ClusterPlan plan) {
     DeploymentAnnotations notes = new DeploymentAnnotations(context.client(), plan);
     return !plan.awaitsAddresses()
+        && plan.spec().migration().isEmpty()
         && plan.spec().security().map(security -> security.migrationStage() == 0).orElse(true)
         && !(plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers())
         && !notes.haveAny(INCOMPLETE)

@@ -73,6 +73,12 @@ public final class Deletion {
 
   /** Deletes the cluster, and returns when its pods are gone. */
   public void run() {
+    if (!volumes && plan.spec().migration().isPresent()) {
+      throw new ApplyException(
+          "Cluster '"
+              + plan.name()
+              + "': it migrates to KRaft, so no later cluster could use its volumes; nothing was changed\n  fix: complete the migration or roll it back, or use deleteWithVolumes()");
+    }
     tracker.report("delete", plan.name() + (volumes ? " with its volumes" : ""));
     Changes done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests)));
     tracker.report(

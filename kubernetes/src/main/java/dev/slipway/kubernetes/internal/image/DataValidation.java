@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,21 +38,20 @@ public final class DataValidation {
   private DataValidation() {}
 
   /**
-   * Returns the nodes that are validated.
-   *
-   * @return empty for controllers without volumes, and if the quorum is static
+   * Returns the workloads that are validated. Controllers aren't if they have no volumes, or if the
+   * quorum is static.
    */
-  public static Optional<WorkloadPlan> of(ClusterPlan plan) {
-    return plan.workload(NodeRole.ZOOKEEPER)
-        .or(
-            () ->
-                plan.workloads().stream()
-                    .filter(nodes -> nodes.roles().contains(NodeRole.CONTROLLER))
-                    .filter(nodes -> nodes.asked().storage() instanceof StorageSpec.Persistent)
-                    .filter(
-                        nodes ->
-                            plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.canChange())
-                    .findFirst());
+  public static List<WorkloadPlan> of(ClusterPlan plan) {
+    boolean isDynamic =
+        plan.quorum().find(QuorumPlan.Kraft.class).filter(QuorumPlan.Kraft::canChange).isPresent();
+    return plan.workloads().stream()
+        .filter(
+            nodes ->
+                nodes.role() == NodeRole.ZOOKEEPER
+                    || (isDynamic
+                        && nodes.roles().contains(NodeRole.CONTROLLER)
+                        && nodes.asked().storage() instanceof StorageSpec.Persistent))
+        .toList();
   }
 
   /**

@@ -100,6 +100,7 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
         readsNodeAddress,
         cluster
             .clusterId()
+            .filter(id -> cluster.usesKraft(workload.role()))
             .map(id -> StartScript.formatting(id, workload.folder(), membership(workload)))
             .or(
                 () ->
@@ -116,18 +117,19 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
    * quorum is static.
    */
   private static Optional<QuorumPlan.Kraft> joining(Workload workload) {
-    return workload.cluster().quorum() instanceof QuorumPlan.Kraft kraft
-            && kraft.canChange()
-            && workload.plan().roles().contains(NodeRole.CONTROLLER)
-        ? Optional.of(kraft)
-        : Optional.empty();
+    return workload
+        .cluster()
+        .quorum()
+        .find(QuorumPlan.Kraft.class)
+        .filter(
+            kraft -> kraft.canChange() && workload.plan().roles().contains(NodeRole.CONTROLLER));
   }
 
   private static Membership membership(Workload workload) {
     if (joining(workload).isEmpty()) {
       return Membership.FIXED;
     }
-    if (DataValidation.of(workload.cluster()).isEmpty()) {
+    if (!DataValidation.of(workload.cluster()).contains(workload.plan())) {
       return Membership.OF_POD;
     }
     return BrokerProtocol.of(workload.cluster().versionOf(workload.plan()))

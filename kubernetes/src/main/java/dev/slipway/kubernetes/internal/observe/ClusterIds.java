@@ -4,6 +4,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -30,7 +31,7 @@ public final class ClusterIds {
    * The id for a new cluster. It is generated once, because a cluster is planned several times
    * while it is created.
    */
-  private final String drawn = ClusterId.random();
+  private String drawn = ClusterId.random();
 
   private OptionalInt admitted = OptionalInt.empty();
 
@@ -52,8 +53,9 @@ public final class ClusterIds {
    */
   Optional<Identity> of(ClusterSpec spec, RunningCluster running) {
     int controllers;
-    if (spec.quorum() instanceof KraftSpec quorum) {
-      controllers = quorum.controllers();
+    Optional<KraftSpec> dedicated = MigrationSpec.controllersOf(spec);
+    if (dedicated.isPresent()) {
+      controllers = dedicated.get().controllers();
     } else if (spec.quorum() instanceof CombinedKraft) {
       controllers = spec.kafka().brokers();
     } else {
@@ -64,6 +66,11 @@ public final class ClusterIds {
         .or(() -> ofVolumes(spec))
         .or(() -> Optional.of(new Identity(drawn, canChange(spec) ? controllers : 0)))
         .map(known -> new Identity(known.id(), admitted.orElse(known.members())));
+  }
+
+  /** Sets the id for new controllers, which replace the ZooKeeper that has generated it. */
+  void adopt(String id) {
+    drawn = id;
   }
 
   private static boolean canChange(ClusterSpec spec) {

@@ -50,6 +50,11 @@ public final class FactsReader {
     ids.admit(controllers);
   }
 
+  /** Sets the cluster id for the controllers of a migration that begins. */
+  public void adopt(String clusterId) {
+    ids.adopt(clusterId);
+  }
+
   /** Reads the facts for a new deployment. */
   public KubernetesFacts read(ClusterSpec spec) {
     RunningCluster running = RunningCluster.read(client, providers, spec);

@@ -69,6 +69,8 @@ public final class RetainedVolumeCheck {
     }
     long strange =
         claims(observed)
+            // A migration to KRaft leaves the volumes of ZooKeeper.
+            .filter(claim -> !isOf(NodeRole.ZOOKEEPER, claim.getMetadata().getLabels()))
             .filter(claim -> !ClusterIds.of(claim).equals(rendered.plan().clusterId()))
             .count();
     if (strange > 0) {

@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.preflight;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
-import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -78,8 +78,10 @@ public final class SuspendedStatefulSets {
     if (role == NodeRole.ZOOKEEPER && spec.quorum() instanceof ZooKeeperSpec servers) {
       return List.of(servers.servers(), servers.storage());
     }
-    if (role == NodeRole.CONTROLLER && spec.quorum() instanceof KraftSpec controllers) {
-      return List.of(controllers.controllers(), controllers.storage());
+    if (role == NodeRole.CONTROLLER) {
+      return MigrationSpec.controllersOf(spec)
+          .map(controllers -> List.<Object>of(controllers.controllers(), controllers.storage()))
+          .orElse(List.of());
     }
     return spec.quorum() instanceof CombinedKraft
         ? List.of(spec.kafka().brokers(), spec.kafka().storage())

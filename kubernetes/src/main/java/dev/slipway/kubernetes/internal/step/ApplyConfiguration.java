@@ -81,7 +81,7 @@ public final class ApplyConfiguration implements DeploymentStep {
     }
     ZooKeeperResizer.begin(plan.spec(), deployed, notes);
     context.applier().apply(difference.of(Kind.OBJECTS));
-    for (WorkloadPlan nodes : DataValidation.of(plan).stream().toList()) {
+    for (WorkloadPlan nodes : DataValidation.of(plan)) {
       FirstStarts.exempt(nodes, difference.observed())
           .ifPresent(new ExemptNodes(client, nodes)::write);
     }

@@ -87,7 +87,7 @@ public final class RestartPods implements DeploymentStep {
                     .filter(name -> !later || !pods.readiness().serves(name))
                     .toList());
       }
-      if (DataValidation.of(rollout.plan()).filter(workload::equals).isPresent()) {
+      if (DataValidation.of(rollout.plan()).contains(workload)) {
         new ExemptNodes(rollout.context().client(), workload).write(Set.of());
       }
     }

@@ -6,6 +6,7 @@ import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
@@ -22,7 +23,7 @@ final class MetadataModeChecks {
     if (inputs.facts() instanceof KubernetesFacts facts) {
       facts
           .deployed()
-          .map(ClusterSpec::quorum)
+          .map(deployed -> quorum(deployed, inputs.spec()))
           .map(MetadataModeChecks::keeper)
           .filter(before -> !before.equals(keeper(inputs.spec().quorum())))
           .ifPresent(
@@ -32,8 +33,20 @@ final class MetadataModeChecks {
                       "quorum",
                       keeper(inputs.spec().quorum()),
                       before + ", where the existing cluster has its metadata",
-                      "keep the previous configuration, or use another name for the new cluster"));
+                      "keep the previous configuration, or use another name for the new cluster; only kraft(n) can replace ZooKeeper, by a deployment"));
     }
+  }
+
+  /** Returns the quorum with the metadata. Controllers have it when a migration is finalized. */
+  private static MetadataQuorum quorum(ClusterSpec deployed, ClusterSpec next) {
+    return deployed
+        .migration()
+        .filter(
+            migration ->
+                migration.phase() == MigrationSpec.Phase.FINALIZATION
+                    && next.quorum() instanceof KraftSpec)
+        .<MetadataQuorum>map(MigrationSpec::controllers)
+        .orElseGet(deployed::quorum);
   }
 
   private static String keeper(MetadataQuorum quorum) {

@@ -11,6 +11,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MeshRules.Outsiders;
 import dev.slipway.core.model.MeshSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PrometheusSpec;
@@ -171,7 +172,7 @@ public record PlanningContext(
 
   /** Returns the specification of dedicated KRaft controllers; empty if there are none. */
   public Optional<KraftSpec> kraft() {
-    return spec.quorum() instanceof KraftSpec kraft ? Optional.of(kraft) : Optional.empty();
+    return MigrationSpec.controllersOf(spec);
   }
 
   /**

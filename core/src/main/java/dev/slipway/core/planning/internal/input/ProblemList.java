@@ -26,6 +26,10 @@ public final class ProblemList {
     add(Severity.WARNING, code, place, value, expectation, fix);
   }
 
+  public void add(Problem problem) {
+    problems.add(problem);
+  }
+
   void add(
       Severity severity,
       ProblemCode code,

@@ -9,7 +9,6 @@ import dev.slipway.core.planning.internal.input.ConnectString;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.setting.ConfigBuilder;
 import java.util.List;
-import java.util.Optional;
 
 /** A quorum of existing ZooKeeper servers, which Slipway doesn't start. */
 public final class ExistingZooKeeperQuorum implements Quorum {
@@ -42,8 +41,8 @@ public final class ExistingZooKeeperQuorum implements Quorum {
   }
 
   @Override
-  public Optional<NodeGroup> group() {
-    return Optional.empty();
+  public List<NodeGroup> groups() {
+    return List.of();
   }
 
   @Override

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -40,11 +41,18 @@ public final class KraftQuorum implements Quorum {
   private final PlanningContext inputs;
   private final AddressScheme addresses;
   private final Optional<KraftSpec> own;
+  private final Consumer<ConfigBuilder> further;
   private final List<VoterPlan> voters;
   private final List<VoterPlan> members;
   private final QuorumPlan.Kraft plan;
 
   KraftQuorum(PlanningContext inputs, AddressScheme addresses) {
+    this(inputs, addresses, controller -> {});
+  }
+
+  /** Creates a quorum whose controllers have further settings. */
+  KraftQuorum(PlanningContext inputs, AddressScheme addresses, Consumer<ConfigBuilder> further) {
+    this.further = further;
     this.inputs = inputs;
     this.addresses = addresses;
     this.own = inputs.kraft();
@@ -91,6 +99,7 @@ public final class KraftQuorum implements Quorum {
         .topology("listener.security.protocol.map", protocols(), SecuritySettings.reason(inputs));
     SecuritySettings.add(config, inputs, List.of());
     configure(config);
+    further.accept(config);
     // Controllers use their own settings for new topics and for authorization.
     config
         .topology("log.dirs", folder, "in the node's storage")
@@ -154,7 +163,7 @@ public final class KraftQuorum implements Quorum {
   }
 
   @Override
-  public QuorumPlan plan() {
+  public QuorumPlan.Kraft plan() {
     return plan;
   }
 
@@ -231,16 +240,18 @@ public final class KraftQuorum implements Quorum {
   }
 
   @Override
-  public Optional<NodeGroup> group() {
+  public List<NodeGroup> groups() {
     KafkaSpec brokers = inputs.spec().kafka();
-    return own.map(
-        spec ->
-            new NodeGroup(
-                EnumSet.of(NodeRole.CONTROLLER),
-                spec,
-                WorkloadPlanner.image(brokers),
-                plan.controllers(),
-                ports()));
+    return own.stream()
+        .map(
+            spec ->
+                new NodeGroup(
+                    EnumSet.of(NodeRole.CONTROLLER),
+                    spec,
+                    WorkloadPlanner.image(brokers),
+                    plan.controllers(),
+                    ports()))
+        .toList();
   }
 
   private List<PortPlan> ports() {

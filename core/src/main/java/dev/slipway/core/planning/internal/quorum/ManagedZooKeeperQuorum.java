@@ -15,7 +15,6 @@ import dev.slipway.core.planning.internal.setting.ConfigBuilder;
 import dev.slipway.core.planning.internal.setting.ZooKeeperTlsSettings;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 
 /** A quorum of ZooKeeper servers that Slipway starts together with the brokers. */
 public final class ManagedZooKeeperQuorum implements Quorum {
@@ -47,8 +46,8 @@ public final class ManagedZooKeeperQuorum implements Quorum {
   }
 
   @Override
-  public Optional<NodeGroup> group() {
-    return Optional.of(
+  public List<NodeGroup> groups() {
+    return List.of(
         new NodeGroup(
             EnumSet.of(NodeRole.ZOOKEEPER),
             spec,

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * type.
  */
 public sealed interface Quorum
-    permits ManagedZooKeeperQuorum, ExistingZooKeeperQuorum, KraftQuorum {
+    permits ManagedZooKeeperQuorum, ExistingZooKeeperQuorum, KraftQuorum, MigratingQuorum {
   /** Returns the plan of the quorum. */
   QuorumPlan plan();
 
@@ -75,7 +75,7 @@ public sealed interface Quorum
   }
 
   /** Returns the nodes that Slipway starts for the quorum; empty if there are none. */
-  Optional<NodeGroup> group();
+  List<NodeGroup> groups();
 
   /** Returns the permitted connections to the members of the quorum. */
   List<TrafficEdge> traffic(Party brokers);

@@ -39,7 +39,7 @@ public final class WorkloadPlanner {
 
   /** Returns the workloads in the order in which they depend on each other, the quorum first. */
   public List<WorkloadPlan> workloads() {
-    return Stream.concat(quorum.group().stream(), Stream.of(brokers()))
+    return Stream.concat(quorum.groups().stream(), Stream.of(brokers()))
         .map(this::workload)
         .toList();
   }

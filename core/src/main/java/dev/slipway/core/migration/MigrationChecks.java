@@ -1,0 +1,163 @@
+package dev.slipway.core.migration;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks the specifications before and after a migration. An instance is for one run. */
+final class MigrationChecks {
+  private static final String POLICY = "alter.config.policy.class.name";
+  private static final String COMPATIBILITY = "alter.config.policy.kraft.compatibility.enable";
+
+  private final KraftMigration migration;
+  private final ClusterSpec deployed;
+  private final List<Problem> problems = new ArrayList<>();
+
+  MigrationChecks(KraftMigration migration) {
+    this.migration = migration;
+    this.deployed = migration.deployed();
+  }
+
+  static Problem problem(String place, Object value, String expectation, String fix) {
+    return new Problem(
+        ProblemCode.KEEPER_CHANGED,
+        Severity.ERROR,
+        PrintableText.escaped(place),
+        PrintableText.of(value.toString()),
+        expectation,
+        fix);
+  }
+
+  private void add(String place, Object value, String expectation, String fix) {
+    problems.add(problem(place, value, expectation, fix));
+  }
+
+  List<Problem> run(TargetFacts facts) {
+    if (migration.rollsBack()
+        && MigrationSpec.phaseOf(deployed).equals(Optional.of(Phase.FINALIZATION))) {
+      add(
+          "quorum",
+          "ZooKeeper",
+          "controllers, since the finalization has begun and can't be rolled back",
+          "deploy the specification with kraft(...) again");
+    }
+    otherChanges();
+    if (!migration.rollsBack()) {
+      brokers(deployed.kafka());
+      if (facts instanceof KubernetesFacts) {
+        volumes();
+      }
+    }
+    Planner.problems(migration.result(), facts).stream()
+        .filter(
+            problem ->
+                problem.severity() == Severity.ERROR
+                    && problem.code() != ProblemCode.KEEPER_CHANGED)
+        .forEach(problems::add);
+    return problems;
+  }
+
+  private void otherChanges() {
+    KraftSpec controllers = migration.controllers();
+    ClusterSpec wanted = migration.wanted();
+    List<String> changed =
+        new ArrayList<>(
+            wanted.quorum() instanceof KraftSpec
+                ? MigrationCopies.differences(
+                    MigrationCopies.withKraft(deployed, controllers),
+                    MigrationCopies.withKraft(wanted, controllers))
+                : MigrationCopies.differences(
+                    MigrationCopies.withoutMigration(deployed),
+                    MigrationCopies.withoutMigration(wanted)));
+    if (deployed.migration().isPresent()) {
+      // Brokers may need more memory to get any further.
+      changed.remove("kafka.resources");
+    }
+    if (MigrationSpec.controllersOf(deployed)
+        .filter(running -> running.count() != controllers.count())
+        .isPresent()) {
+      changed.add("kraft.controllers");
+    }
+    changed.forEach(
+        place ->
+            add(
+                place,
+                "changed",
+                "as deployed, since a migration permits no other change",
+                "deploy this change before or after the migration"));
+  }
+
+  private void brokers(KafkaSpec kafka) {
+    Map<String, String> settings = kafka.settings();
+    if (!kafka.version().matches("3\\.9\\.([2-9]|\\d{2,}).*")) {
+      add(
+          "kafka.version",
+          kafka.version(),
+          "3.9.2 or a later 3.9",
+          "upgrade the cluster with ZooKeeper first");
+    } else if (!BrokerProtocol.of(kafka).equals(BrokerProtocol.of(kafka.version()))) {
+      add(
+          setting(BrokerProtocol.SETTING),
+          settings.getOrDefault(BrokerProtocol.SETTING, ""),
+          "3.9",
+          "finalize the upgrade first");
+    }
+    if (settings.containsKey(POLICY) && !isTrue(settings, COMPATIBILITY)) {
+      add(
+          setting(POLICY),
+          settings.get(POLICY),
+          "none, since controllers call a policy with other arguments (KAFKA-19026)",
+          "first deploy the cluster without it, or with " + COMPATIBILITY + "=true");
+    }
+    for (String key : List.of("zookeeper.set.acl", "zookeeper.ssl.client.enable")) {
+      if (isTrue(settings, key)) {
+        add(
+            setting(key),
+            true,
+            "false, since Slipway has no credentials for such a ZooKeeper",
+            "restore a backup into a new cluster");
+      }
+    }
+  }
+
+  private static boolean isTrue(Map<String, String> settings, String key) {
+    return Boolean.parseBoolean(settings.getOrDefault(key, "").strip());
+  }
+
+  private static String setting(String key) {
+    return "kafka.settings[" + key + "]";
+  }
+
+  private void volumes() {
+    String backup = "restore a backup into a new cluster";
+    if (deployed.quorum() instanceof ZooKeeperSpec servers) {
+      volumes("zookeeper", servers, backup);
+    }
+    volumes("kafka", deployed.kafka(), backup);
+    volumes("kraft", migration.controllers(), "use storage(persistent(...))");
+  }
+
+  private void volumes(String place, NodeSpec nodes, String fix) {
+    if (nodes.storage() instanceof StorageSpec.Ephemeral) {
+      add(place + ".storage", "ephemeral", "volumes, since a restart would lose data", fix);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.slipway.core.model;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Derives the specifications before and after a migration to KRaft, and compares them. */
+public final class MigrationCopies {
+  private MigrationCopies() {}
+
+  /** Returns a copy without {@link ClusterSpec#migration()}. */
+  public static ClusterSpec withoutMigration(ClusterSpec spec) {
+    return (ClusterSpec)
+        replaced(spec, ImmutableClusterSpec.builder(), "migration", Optional.empty());
+  }
+
+  /**
+   * Returns a copy with controllers as its quorum, and without the broker settings for ZooKeeper.
+   */
+  public static ClusterSpec withKraft(ClusterSpec spec, KraftSpec controllers) {
+    Map<String, String> settings = new TreeMap<>(spec.kafka().settings());
+    settings
+        .keySet()
+        .removeIf(
+            key -> key.startsWith("zookeeper.") || key.equals("inter.broker.protocol.version"));
+    settings.replace(
+        "authorizer.class.name",
+        "kafka.security.authorizer.AclAuthorizer",
+        "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    return withoutMigration(spec).toBuilder()
+        .quorum(controllers)
+        .kafka(
+            (KafkaSpec) replaced(spec.kafka(), ImmutableKafkaSpec.builder(), "settings", settings))
+        .build();
+  }
+
+  /** Returns the paths of the attributes that differ, such as {@code kafka.version}. */
+  public static List<String> differences(ClusterSpec one, ClusterSpec other) {
+    return Stream.concat(
+            differing(one, other).filter(name -> !name.equals("kafka")),
+            differing(one.kafka(), other.kafka()).map(name -> "kafka." + name))
+        .toList();
+  }
+
+  private static Stream<String> differing(Object one, Object other) {
+    return SpecAttribute.of(one).stream()
+        .filter(attribute -> !attribute.read(one).equals(attribute.read(other)))
+        .map(SpecAttribute::name);
+  }
+
+  private static Object replaced(Object value, Object builder, String name, Object content) {
+    Map<String, Object> attributes = new LinkedHashMap<>();
+    SpecAttribute.of(value)
+        .forEach(attribute -> attributes.put(attribute.name(), attribute.read(value)));
+    attributes.put(name, content);
+    return SpecAttribute.build(builder, attributes);
+  }
+}

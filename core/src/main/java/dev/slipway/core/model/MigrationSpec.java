@@ -1,0 +1,44 @@
+package dev.slipway.core.model;
+
+import java.util.Optional;
+
+/**
+ * The state of a cluster that migrates from ZooKeeper to KRaft.
+ *
+ * @param controllers the controllers that replace ZooKeeper
+ * @param phase the phase that was begun last
+ */
+public record MigrationSpec(KraftSpec controllers, Phase phase) {
+
+  /** A phase of a migration, or of its rollback. */
+  public enum Phase {
+    /** Controllers run beside ZooKeeper and wait for the brokers. */
+    CONTROLLERS,
+    /** Controllers copy the metadata, and then write each change to ZooKeeper, too. */
+    DUAL_WRITE,
+    /** Brokers run in KRaft mode. This is the last phase that can be rolled back. */
+    KRAFT_BROKERS,
+    /** Controllers no longer write to ZooKeeper. */
+    FINALIZATION,
+    /** In a rollback, brokers return to the settings of {@link #DUAL_WRITE}. */
+    BROKER_ROLLBACK,
+    /**
+     * In a rollback, controllers are deleted with their data, and a broker becomes the controller.
+     */
+    CONTROLLER_REMOVAL
+  }
+
+  /** Returns the phase of a cluster; empty if it doesn't migrate. */
+  public static Optional<Phase> phaseOf(ClusterSpec spec) {
+    return spec.migration().map(MigrationSpec::phase);
+  }
+
+  /** Returns the dedicated controllers that a cluster runs, in a migration or as its quorum. */
+  public static Optional<KraftSpec> controllersOf(ClusterSpec spec) {
+    return spec.quorum() instanceof KraftSpec kraft
+        ? Optional.of(kraft)
+        : spec.migration()
+            .filter(migration -> migration.phase != Phase.CONTROLLER_REMOVAL)
+            .map(MigrationSpec::controllers);
+  }
+}

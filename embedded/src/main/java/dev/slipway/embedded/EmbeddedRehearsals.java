@@ -1,0 +1,93 @@
+package dev.slipway.embedded;
+
+import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.migration.MetadataInventory;
+import dev.slipway.core.migration.Rehearsal;
+import dev.slipway.core.migration.ZooKeeperMetadata;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Rehearses migrations to KRaft in child JVMs, with one ZooKeeper server and brokers without
+ * records.
+ */
+public final class EmbeddedRehearsals implements Rehearsal.Runner {
+
+  /** Creates a runner; called by {@link java.util.ServiceLoader}. */
+  public EmbeddedRehearsals() {}
+
+  @Override
+  public Rehearsal run(KraftMigration migration, ZooKeeperMetadata metadata, TimeLimit limit) {
+    return run(
+        migration,
+        metadata,
+        EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
+            .with(draft -> draft.limit = limit.limit()));
+  }
+
+  static Rehearsal run(
+      KraftMigration migration, ZooKeeperMetadata metadata, EmbeddedOptions options) {
+    ZooKeeperMetadata copy = metadata.forRehearsal();
+    Map<Phase, Duration> durations = new EnumMap<>(Phase.class);
+    try (ClusterDirectory temporary = ClusterDirectory.temporary("rehearsal")) {
+      DataFolder files = new DataFolder(temporary.path().resolve("copy"));
+      try {
+        Files.createDirectory(files.root());
+        files.setClusterId(copy.clusterId());
+      } catch (IOException e) {
+        throw FolderMigration.failure(files, e);
+      }
+      EmbeddedOptions inCopy = options.with(draft -> draft.data = Optional.of(files.root()));
+      MetadataInventory after = copy.inventory();
+      for (Phase phase : EnumSet.range(Phase.CONTROLLERS, Phase.FINALIZATION)) {
+        TimeLimit time = TimeLimit.in(options.limit());
+        try (EmbeddedDeployment cluster =
+            new ClusterLauncher(
+                    stage(migration, phase),
+                    inCopy,
+                    phase == Phase.CONTROLLERS
+                        ? Optional.of(stores -> stores.restore(copy))
+                        : Optional.empty())
+                .run()
+                .deployment()) {
+          after = cluster.metadata(options.limit()).awaitPhase();
+          durations.put(phase, time.elapsed());
+        }
+      }
+      return new Rehearsal(
+          copy.inventory().differences(after), copy.inventory(), Optional.of(after), durations);
+    } catch (NotReadyException e) {
+      return new Rehearsal(
+          List.of(String.valueOf(e.getMessage())), copy.inventory(), Optional.empty(), durations);
+    }
+  }
+
+  /**
+   * Returns a cluster with the same node ids. Settings are left out, since they may refer to files,
+   * plug-ins and other servers.
+   */
+  private static ClusterSpec stage(KraftMigration migration, Phase phase) {
+    return ClusterSpec.builder()
+        .name("rehearsal")
+        .zookeeper(zookeeper -> zookeeper.servers(1))
+        .kafka(kafka -> kafka.brokers(migration.deployed().kafka().brokers()))
+        .migration(
+            new MigrationSpec(
+                KraftSpec.builder().controllers(migration.controllers().count()).build(), phase))
+        .build();
+  }
+}

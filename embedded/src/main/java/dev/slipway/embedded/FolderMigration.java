@@ -1,0 +1,153 @@
+package dev.slipway.embedded;
+
+import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.migration.MetadataStores;
+import dev.slipway.core.migration.Rehearsal;
+import dev.slipway.core.migration.ZooKeeperMetadata;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.embedded.internal.bundle.ServerBundle;
+import dev.slipway.embedded.internal.folder.DiskSpace;
+import dev.slipway.embedded.internal.port.ClusterPorts;
+import dev.slipway.embedded.internal.port.PortReservations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Migrates a data folder from ZooKeeper to KRaft, or rolls it back. The whole cluster starts once
+ * for each phase.
+ */
+record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFolder files) {
+  private static final Logger LOG = LoggerFactory.getLogger(FolderMigration.class);
+
+  /** Returns the migration that a deployment needs; empty if it needs none. */
+  static Optional<FolderMigration> of(ClusterSpec spec, EmbeddedOptions options) {
+    return options
+        .data()
+        .map(DataFolder::new)
+        .flatMap(
+            files -> {
+              try {
+                return files
+                    .stored()
+                    .filter(
+                        stored ->
+                            stored.name().equals(spec.name())
+                                && KraftMigration.isBetween(stored, spec))
+                    .map(
+                        stored ->
+                            new FolderMigration(
+                                new KraftMigration(stored, spec, options.holdsBeforeFinalizing()),
+                                options,
+                                files));
+              } catch (IOException e) {
+                throw failure(files, e);
+              }
+            });
+  }
+
+  /** Runs the remaining phases, and returns the cluster of the last one. */
+  EmbeddedDeployment run() {
+    if (migration.begins()) {
+      try (EmbeddedDeployment cluster = launch(migration.deployed())) {
+        prepare(cluster);
+      }
+    } else {
+      require(specProblems());
+    }
+    List<ClusterSpec> stages = migration.stages();
+    for (ClusterSpec stage : stages.subList(0, stages.size() - 1)) {
+      try (EmbeddedDeployment cluster = launch(stage)) {
+        LOG.info(
+            "Phase {} of the migration of {} is complete",
+            MigrationSpec.phaseOf(stage).orElseThrow(),
+            stage.name());
+        if (removesControllers(stage) && !migration.rollsBack()) {
+          prepare(cluster);
+        }
+      }
+    }
+    return launch(stages.get(stages.size() - 1));
+  }
+
+  Rehearsal rehearse() {
+    ZooKeeperMetadata metadata;
+    try (EmbeddedDeployment cluster = launch(migration.deployed())) {
+      metadata = cluster.metadata(options.limit()).zookeeper();
+    }
+    List<Problem> problems = problems(metadata);
+    return problems.isEmpty()
+        ? EmbeddedRehearsals.run(migration, metadata, options)
+        : Rehearsal.refused(problems, metadata);
+  }
+
+  private EmbeddedDeployment launch(ClusterSpec stage) {
+    return new ClusterLauncher(
+            stage,
+            options,
+            removesControllers(stage)
+                ? Optional.of(MetadataStores::returnToZooKeeper)
+                : Optional.empty())
+        .run()
+        .deployment();
+  }
+
+  private static boolean removesControllers(ClusterSpec stage) {
+    return MigrationSpec.phaseOf(stage).equals(Optional.of(Phase.CONTROLLER_REMOVAL));
+  }
+
+  /** Checks the cluster with ZooKeeper, and stores its id for the controllers. */
+  private void prepare(EmbeddedDeployment cluster) {
+    ZooKeeperMetadata metadata = cluster.metadata(options.limit()).zookeeper();
+    require(problems(metadata));
+    try {
+      files.setClusterId(metadata.clusterId());
+    } catch (IOException e) {
+      throw failure(files, e);
+    }
+  }
+
+  private List<Problem> problems(ZooKeeperMetadata metadata) {
+    List<Problem> problems = new ArrayList<>(specProblems());
+    problems.addAll(metadata.problems(migration.deployed().kafka().brokers()));
+    try {
+      files
+          .controllers(migration.deployed().name())
+          .forEach(folder -> problems.add(KraftMigration.formerControllerData("folder " + folder)));
+    } catch (IOException e) {
+      throw failure(files, e);
+    }
+    return problems;
+  }
+
+  private List<Problem> specProblems() {
+    ClusterSpec result = migration.result();
+    try (PortReservations ports = PortReservations.open()) {
+      return migration.problems(
+          new EmbeddedPlanner(
+                  result,
+                  options,
+                  ServerBundle.versions(getClass().getClassLoader(), result.kafka().version()))
+              .facts(files.root(), new ClusterPorts(result, ports).choose()));
+    }
+  }
+
+  private void require(List<Problem> problems) {
+    if (!problems.isEmpty()) {
+      throw new InvalidPlanException(migration.wanted().name(), "embedded", problems);
+    }
+  }
+
+  static UncheckedIOException failure(DataFolder files, IOException cause) {
+    return new UncheckedIOException(
+        "data folder: " + files.root() + ": " + DiskSpace.explain(cause, files.root()), cause);
+  }
+}

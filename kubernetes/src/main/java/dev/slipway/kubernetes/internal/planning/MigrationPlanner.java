@@ -1,0 +1,134 @@
+package dev.slipway.kubernetes.internal.planning;
+
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.migration.MetadataStores;
+import dev.slipway.core.migration.Rehearsal;
+import dev.slipway.core.migration.ZooKeeperMetadata;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.manifest.Labels;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Determines the remaining phases of a migration to KRaft or of its rollback, and refuses those
+ * that can't work.
+ */
+public final class MigrationPlanner {
+  private static final Duration READ_LIMIT = Duration.ofSeconds(30);
+
+  private final ClusterSpec spec;
+  private final TargetContext target;
+  private final FactsReader reader;
+  private Optional<Phase> completed = Optional.empty();
+
+  MigrationPlanner(ClusterSpec spec, TargetContext target, FactsReader reader) {
+    this.spec = spec;
+    this.target = target;
+    this.reader = reader;
+  }
+
+  /**
+   * Migrates a copy of the cluster's metadata on this machine, unless a deployment would be
+   * refused.
+   */
+  public static Rehearsal rehearse(ClusterSpec spec, TargetContext target) {
+    Rehearsal.Runner runner = Rehearsal.Runner.load();
+    MigrationPlanner planner = new MigrationPlanner(spec, target, new FactsReader(target));
+    KubernetesFacts facts = planner.reader.read(spec);
+    KraftMigration migration =
+        planner
+            .migration(facts)
+            .filter(KraftMigration::begins)
+            .orElseThrow(() -> KraftMigration.nothingToRehearse(spec));
+    ZooKeeperMetadata metadata = planner.metadata(migration.deployed());
+    List<Problem> problems = new ArrayList<>(migration.problems(facts));
+    problems.addAll(planner.problems(migration.deployed(), metadata));
+    return problems.isEmpty()
+        ? runner.run(migration, metadata, TimeLimit.in(target.options().limit()))
+        : Rehearsal.refused(problems, metadata);
+  }
+
+  /** Records that this deployment has completed a stage. */
+  void complete(ClusterSpec stage) {
+    completed = MigrationSpec.phaseOf(stage);
+  }
+
+  /**
+   * Returns the specifications that are still to be deployed; empty if the cluster doesn't migrate.
+   */
+  List<ClusterSpec> remaining(KubernetesFacts facts) {
+    return migration(facts).map(migration -> remaining(migration, facts)).orElse(List.of());
+  }
+
+  private List<ClusterSpec> remaining(KraftMigration migration, KubernetesFacts facts) {
+    ClusterSpec deployed = migration.deployed();
+    List<ClusterSpec> stages = new ArrayList<>(migration.stages());
+    if (stages.size() > 1
+        && completed.equals(MigrationSpec.phaseOf(deployed))
+        && completed.equals(MigrationSpec.phaseOf(stages.get(0)))) {
+      stages.remove(0);
+    }
+    List<Problem> problems = new ArrayList<>(migration.problems(facts));
+    if (MigrationSpec.controllersOf(deployed).isEmpty()
+        && MigrationSpec.controllersOf(stages.get(0)).isPresent()) {
+      ZooKeeperMetadata metadata = metadata(deployed);
+      problems.addAll(problems(deployed, metadata));
+      reader.adopt(metadata.clusterId());
+    }
+    if (!problems.isEmpty()) {
+      throw new InvalidPlanException(spec.name(), facts.target(), problems);
+    }
+    return stages;
+  }
+
+  private Optional<KraftMigration> migration(KubernetesFacts facts) {
+    return facts
+        .deployed()
+        .filter(masked -> KraftMigration.isBetween(masked, spec))
+        .flatMap(masked -> DeployedSpec.read(target, spec.name(), spec.namespaces().kafka()))
+        .map(
+            deployed ->
+                new KraftMigration(
+                    deployed, spec, target.options().transition().holdsBeforeFinalizing()));
+  }
+
+  private ZooKeeperMetadata metadata(ClusterSpec deployed) {
+    try (KubernetesAccess access =
+        new KubernetesAccess(target, Planner.adopt(deployed, reader.readDeployed(deployed)))) {
+      return new MetadataStores(access.plan(), access, TimeLimit.in(READ_LIMIT)).zookeeper();
+    }
+  }
+
+  private List<Problem> problems(ClusterSpec deployed, ZooKeeperMetadata metadata) {
+    return Stream.concat(
+            metadata.problems(deployed.kafka().brokers()).stream(),
+            target
+                .client()
+                .persistentVolumeClaims()
+                .inNamespace(spec.namespaces().kafka())
+                .withLabels(Ownership.selector(spec.name()))
+                .withLabel(Labels.COMPONENT, NodeRole.CONTROLLER.word())
+                .list()
+                .getItems()
+                .stream()
+                .map(Ownership::named)
+                .map(KraftMigration::formerControllerData))
+        .toList();
+  }
+}

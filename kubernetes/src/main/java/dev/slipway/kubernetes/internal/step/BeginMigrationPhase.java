@@ -1,0 +1,104 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.migration.MetadataStores;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.render.OwnerObject;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Stores the phase of a migration to KRaft before any node gets its files. Removes the controllers
+ * in a rollback, and ZooKeeper after the finalization.
+ */
+public final class BeginMigrationPhase implements DeploymentStep {
+
+  /** Returns no changes, since {@code MigrationChanges} describes all phases together. */
+  @Override
+  public List<Step> changes(Difference difference) {
+    return List.of();
+  }
+
+  @Override
+  public void run(Rollout rollout) {
+    DeployContext context = rollout.context();
+    ClusterPlan plan = rollout.plan();
+    Optional<Phase> phase = MigrationSpec.phaseOf(plan.spec());
+    if (phase.isEmpty()
+        && DeployedSpec.of(
+                plan.name(), rollout.difference().observed(), context.target().providers())
+            .flatMap(ClusterSpec::migration)
+            .isEmpty()) {
+      return;
+    }
+    ClusterSpec stored =
+        DeployedSpec.read(context.target(), plan.name(), plan.spec().namespaces().kafka())
+            .filter(now -> KraftMigration.mayFollow(now, plan.spec()))
+            .orElseThrow(
+                () ->
+                    new ApplyException(
+                        "Cluster '"
+                            + plan.name()
+                            + "': another deployment has changed the phase of its migration\n  fix: deploy again"));
+    QuorumRemoval removal = new QuorumRemoval(context, stored);
+    if (phase.isPresent()) {
+      context
+          .applier()
+          .apply(
+              rollout.difference().of(Step.Kind.OBJECTS).stream()
+                  .filter(
+                      object ->
+                          object.getMetadata().getName().equals(OwnerObject.name(plan.name())))
+                  .toList());
+      context.tracker().report("migration", "phase " + phase.get() + " begins");
+      if (phase.get() == Phase.CONTROLLER_REMOVAL) {
+        removal.stopControllers();
+        new MetadataStores(plan, rollout.access(), TimeLimit.in(context.tracker().left()))
+            .returnToZooKeeper();
+        removal.deleteVolumesOfControllers();
+      }
+    } else if (plan.clusterId().isPresent()) {
+      annotateClaims(rollout, plan.clusterId().get());
+      removal.removeZooKeeper();
+    }
+  }
+
+  /**
+   * Adds the cluster id to the claims of the brokers. It identifies their data if they outlive the
+   * cluster.
+   */
+  private static void annotateClaims(Rollout rollout, String clusterId) {
+    KubernetesClient client = rollout.context().client();
+    String patch =
+        client
+            .getKubernetesSerialization()
+            .asJson(
+                Map.of("metadata", Map.of("annotations", Map.of(Labels.CLUSTER_ID, clusterId))));
+    rollout
+        .difference()
+        .observed()
+        .all(PersistentVolumeClaim.class)
+        .filter(
+            claim ->
+                NodeRole.BROKER
+                    .word()
+                    .equals(claim.getMetadata().getLabels().get(Labels.COMPONENT)))
+        .forEach(
+            claim -> client.resource(claim).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+  }
+}

@@ -1,0 +1,107 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.observe.ContributedObjects;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Removes the quorum that a cluster doesn't need after a migration to KRaft or its rollback.
+ * Objects in the brokers' namespace are left to {@link RemoveObsoleteObjects}.
+ *
+ * @param stored the specification with both quorums
+ */
+record QuorumRemoval(DeployContext context, ClusterSpec stored) {
+  private static final Duration INTERVAL = Duration.ofMillis(200);
+
+  void stopControllers() {
+    stop(NodeRole.CONTROLLER, stored.namespaces().kafka());
+  }
+
+  void deleteVolumesOfControllers() {
+    delete(PersistentVolumeClaim.class, NodeRole.CONTROLLER, stored.namespaces().kafka());
+  }
+
+  void removeZooKeeper() {
+    if (!(stored.quorum() instanceof ZooKeeperSpec)) {
+      return;
+    }
+    String namespace = stored.namespaces().zookeeper();
+    stop(NodeRole.ZOOKEEPER, namespace);
+    if (!namespace.equals(stored.namespaces().kafka())) {
+      KubernetesClient client = context.client();
+      Stream.concat(
+              ExistingObjects.read(
+                      client,
+                      context.requests(),
+                      context.target().version(),
+                      stored.name(),
+                      List.of(namespace))
+                  .light(),
+              ContributedObjects.read(
+                  context.target().providers(),
+                  client,
+                  stored.name(),
+                  List.of(namespace),
+                  List.of(stored))
+                  .stream())
+          .filter(
+              object ->
+                  namespace.equals(object.getMetadata().getNamespace())
+                      && !Ownership.isAlias(object))
+          .forEach(object -> client.resource(object).delete());
+    }
+    context
+        .tracker()
+        .report(
+            "migration",
+            "ZooKeeper is removed; its volumes in namespace " + namespace + " are kept");
+  }
+
+  private void stop(NodeRole role, String namespace) {
+    delete(StatefulSet.class, role, namespace);
+    delete(Pod.class, role, namespace);
+  }
+
+  /**
+   * Deletes the objects of a role until none is left. A StatefulSet may create a pod while it is
+   * deleted.
+   */
+  private <T extends HasMetadata> void delete(Class<T> kind, NodeRole role, String namespace) {
+    var objects =
+        context
+            .client()
+            .resources(kind)
+            .inNamespace(namespace)
+            .withLabels(Ownership.selector(stored.name()))
+            .withLabel(Labels.COMPONENT, role.word());
+    for (List<T> left = objects.list().getItems();
+        !left.isEmpty();
+        left = objects.list().getItems()) {
+      left.stream()
+          .filter(object -> !object.isMarkedForDeletion())
+          .forEach(object -> context.client().resource(object).delete());
+      if (!context.tracker().sleep(INTERVAL)) {
+        throw new NotReadyException(
+            "Cluster '"
+                + stored.name()
+                + "': "
+                + left.stream().map(Ownership::named).toList()
+                + " still exist\n  fix: deploy again to continue",
+            List.of());
+      }
+    }
+  }
+}
