@@ -503,6 +503,7 @@
       <modules>
         <module>kafka-server-4.3</module>
         <module>tls</module>
+        <module>page</module>
         <module>mesh-osm</module>
         <module>mesh-istio</module>
         <module>monitoring</module>

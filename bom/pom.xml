@@ -73,6 +73,11 @@
       </dependency>
       <dependency>
         <groupId>dev.slipway</groupId>
+        <artifactId>slipway-page</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
         <artifactId>slipway-node-host</artifactId>
         <version>${project.version}</version>
       </dependency>

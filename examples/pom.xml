@@ -102,6 +102,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-page</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -137,6 +142,7 @@
                 <dependency>dev.slipway:slipway-backup</dependency>
                 <dependency>dev.slipway:slipway-monitoring</dependency>
                 <dependency>dev.slipway:slipway-tls</dependency>
+                <dependency>dev.slipway:slipway-page</dependency>
                 <dependency>dev.slipway:slipway-verify</dependency>
                 <dependency>org.slf4j:slf4j-simple</dependency>
                 <!-- What documented code shows is compiled by the tests themselves. -->

@@ -138,6 +138,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-page</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>istio-model</artifactId>
       <scope>test</scope>
@@ -298,6 +303,7 @@
                 <dependency>dev.slipway:slipway-bom</dependency>
                 <dependency>dev.slipway:slipway-kafka-server-4.3</dependency>
                 <dependency>dev.slipway:slipway-tls</dependency>
+                <dependency>dev.slipway:slipway-page</dependency>
                 <!-- Read by the tests of the architecture and of the API. -->
                 <dependency>dev.slipway:slipway-k3s</dependency>
                 <dependency>dev.slipway:slipway-verify</dependency>
@@ -545,7 +551,7 @@
                 </goals>
                 <configuration>
                   <!-- The class path of projects that use slipway-dsl, slipway-embedded, slipway-tls and a client. -->
-                  <includeArtifactIds>slipway-core,slipway-dsl,slipway-embedded,slipway-tls,slipway-verify,bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on,slipway-kafka-server-3.9,slipway-kafka-server-4.3,jackson-core,jackson-annotations,jackson-databind,jackson-datatype-jdk8,jspecify,kafka-clients,slf4j-api</includeArtifactIds>
+                  <includeArtifactIds>slipway-core,slipway-dsl,slipway-embedded,slipway-tls,slipway-page,slipway-verify,bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on,slipway-kafka-server-3.9,slipway-kafka-server-4.3,jackson-core,jackson-annotations,jackson-databind,jackson-datatype-jdk8,jspecify,kafka-clients,slf4j-api</includeArtifactIds>
                   <outputProperty>bench.slipway</outputProperty>
                 </configuration>
               </execution>

@@ -5,9 +5,15 @@ import static dev.slipway.dsl.Slipway.cluster;
 import dev.slipway.dsl.Sentence;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 
 /** Starts three brokers of Slipway, and three ZooKeeper servers unless it uses KRaft. */
 final class Fixture {
@@ -17,7 +23,8 @@ final class Fixture {
    * Starts the cluster.
    *
    * @param args the cache folder and any of the options {@code process-per-node}, {@code
-   *     without-archive}, {@code reused}, {@code secured}, {@code kraft} and {@code kafka-4.3}
+   *     without-archive}, {@code reused}, {@code secured}, {@code page}, {@code kraft} and {@code
+   *     kafka-4.3}
    */
   public static void main(String[] args) {
     List<String> options = List.of(args);
@@ -46,6 +53,9 @@ final class Fixture {
                                   user -> user.produce("first").consume("first").group("first")))
                       : nodes)
                   .deployTo(target);
+          if (options.contains("page")) {
+            readEvents(URI.create(kafka.page().url()));
+          }
           if (System.getProperty("bench.phases") != null) {
             System.err.println(kafka.phases());
           }
@@ -68,5 +78,23 @@ final class Fixture {
             }
           };
         });
+  }
+
+  /** Reads the events of the page, as a browser does. */
+  private static void readEvents(URI page) throws IOException {
+    Socket socket = new Socket(page.getHost(), page.getPort());
+    socket
+        .getOutputStream()
+        .write(
+            ("GET "
+                    + page.getPath()
+                    + "events HTTP/1.0\r\nHost: "
+                    + page.getAuthority()
+                    + "\r\n\r\n")
+                .getBytes(StandardCharsets.UTF_8));
+    new Thread(
+            new FutureTask<>(
+                () -> socket.getInputStream().transferTo(OutputStream.nullOutputStream())))
+        .start();
   }
 }

@@ -18,7 +18,10 @@ import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.target.ClusterPage;
+import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.core.target.LazyPage;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -59,6 +62,8 @@ public final class EmbeddedDeployment implements Deployment {
   private @Nullable Verifier verifier;
   private boolean closed;
   private final Object renewal = new Object();
+  private final LazyPage page = new LazyPage();
+  private volatile Optional<VerificationReport> lastVerification = Optional.empty();
 
   EmbeddedDeployment(
       ClusterPlan plan,
@@ -256,7 +261,26 @@ public final class EmbeddedDeployment implements Deployment {
         .all()
         .forEach(
             failure -> notes.add(failure.nodeId() + " ended unexpectedly: " + failure.reason()));
-    return new VerificationReport(report.cluster(), report.results(), notes, report.duration());
+    VerificationReport complete =
+        new VerificationReport(report.cluster(), report.results(), notes, report.duration());
+    lastVerification = Optional.of(complete);
+    return complete;
+  }
+
+  @Override
+  public ClusterPage page() {
+    ClusterPage opened =
+        page.get(
+            this,
+            () ->
+                new ClusterStatus(
+                    plan(),
+                    nodes.values().stream().map(node -> node.status(plan())).toList(),
+                    List.of(),
+                    List.of(),
+                    lastVerification));
+    opened.enableFaults();
+    return opened;
   }
 
   /** Returns the metadata in ZooKeeper and in the controllers. */
@@ -362,6 +386,7 @@ public final class EmbeddedDeployment implements Deployment {
       }
       closed = true;
     }
+    page.close();
     if (runtime.isKept()) {
       stopGracefully();
     }

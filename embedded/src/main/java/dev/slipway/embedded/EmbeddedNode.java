@@ -1,16 +1,22 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.ServerPlan;
+import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.ClusterNode;
+import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.embedded.internal.process.LogTail;
 import dev.slipway.embedded.internal.process.NodeDescriptor;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
 import dev.slipway.embedded.internal.process.ProcessDeadline;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +37,7 @@ public final class EmbeddedNode implements ClusterNode {
   private CompletableFuture<@Nullable Void> givenUp = CompletableFuture.completedFuture(null);
 
   private volatile @Nullable String failure;
+  private volatile boolean killed;
 
   /** Creates a node in the given state. */
   EmbeddedNode(NodeDescriptor node, NodeProcessSupervisor host, State state, Duration limit) {
@@ -128,6 +135,7 @@ public final class EmbeddedNode implements ClusterNode {
     exclusively(
         () -> {
           host.kill();
+          killed = true;
           state = State.STOPPED;
         });
   }
@@ -183,6 +191,7 @@ public final class EmbeddedNode implements ClusterNode {
 
   CompletableFuture<@Nullable Void> begin() {
     failure = null;
+    killed = false;
     return host.start(node).thenRun(() -> state = State.RUNNING);
   }
 
@@ -196,6 +205,29 @@ public final class EmbeddedNode implements ClusterNode {
    */
   CompletableFuture<@Nullable Void> flushData() {
     return host.flushData(name()).thenRun(() -> state = State.STOPPED);
+  }
+
+  ClusterStatus.NodeStatus status(ClusterPlan plan) {
+    State now = state;
+    String problem =
+        switch (now) {
+          case STOPPED -> Objects.requireNonNullElse(failure, killed ? "killed" : "");
+          case PAUSED -> "";
+          case RUNNING ->
+              role() == NodeRole.ZOOKEEPER ? quorumProblem(plan.servers().get(id() - 1)) : "";
+        };
+    boolean hasOwnProcess = !host.isReused() && host.nodes().size() == 1;
+    return new ClusterStatus.NodeStatus(this, now, problem, hasOwnProcess, hasOwnProcess);
+  }
+
+  private static String quorumProblem(ServerPlan server) {
+    try {
+      return FourLetterWord.status(server.client(), Duration.ofSeconds(2)).serves()
+          ? ""
+          : "no quorum";
+    } catch (IOException e) {
+      return "no response: " + e.getMessage();
+    }
   }
 
   NodeDescriptor hosted() {

@@ -276,6 +276,9 @@ abstract class AbstractClusterExtension
     SharedCluster cluster = ClusterRegistry.find(context, request(context));
     seen(cluster);
     cluster.deployment();
+    if (request(context).hasPage(context)) {
+      cluster.page();
+    }
     return cluster;
   }
 
@@ -331,6 +334,9 @@ abstract class AbstractClusterExtension
     }
     if (resources.reportOnce()) {
       FailureReport.of(cluster.deployment()).attachTo(failure, context);
+      if (request(context).hasPage(context)) {
+        FailureHold.run(cluster.page(), failure, context);
+      }
     }
   }
 

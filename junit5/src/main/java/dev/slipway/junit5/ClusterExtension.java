@@ -83,6 +83,17 @@ public final class ClusterExtension extends ClusterLifecycle {
   }
 
   /**
+   * Serves a {@linkplain Deployment#page() web page} for the cluster, and prints its link. After a
+   * failed test, the run waits as long as the page is open. Needs the artifact {@code
+   * slipway-page}. If unspecified, the setting {@code slipway.page} applies, and by default there
+   * is no page.
+   */
+  @CheckReturnValue
+  public ClusterExtension page() {
+    return new ClusterExtension(request.withPage());
+  }
+
+  /**
    * Keeps the cluster running for the next test run. An embedded cluster is reset to its initial
    * state after each run, and ends after ten minutes without use. On Kubernetes the namespace stays
    * with all data except injected topics. If unspecified, the setting {@code slipway.reuse}

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * @param oneProcessPerNode whether tests can kill and pause single nodes
  * @param sharing which tests share the cluster
  * @param keepOnFailure whether the cluster's files stay if a test fails
+ * @param page whether the cluster has a web page
  * @param reused whether the next run can use the cluster again
  */
 record ClusterRequest(
@@ -25,7 +26,8 @@ record ClusterRequest(
     boolean oneProcessPerNode,
     Sharing sharing,
     boolean keepOnFailure,
-    boolean reused) {
+    boolean reused,
+    boolean page) {
   ClusterRequest {
     if (reused && !mayBeReused(target, oneProcessPerNode, sharing, keepOnFailure)) {
       throw new ExtensionConfigurationException(
@@ -65,7 +67,7 @@ record ClusterRequest(
   }
 
   static ClusterRequest of(ClusterSpec spec) {
-    return new ClusterRequest(spec, Optional.empty(), false, Sharing.SESSION, false, false);
+    return new ClusterRequest(spec, Optional.empty(), false, Sharing.SESSION, false, false, false);
   }
 
   static ClusterRequest of(SlipwayCluster annotation) {
@@ -91,27 +93,41 @@ record ClusterRequest(
         annotation.oneProcessPerNode(),
         annotation.sharing(),
         annotation.keepOnFailure(),
-        annotation.reused());
+        annotation.reused(),
+        annotation.page());
   }
 
   ClusterRequest on(Target<?> other) {
     return new ClusterRequest(
-        spec, Optional.of(other), oneProcessPerNode, sharing, keepOnFailure, reused);
+        spec, Optional.of(other), oneProcessPerNode, sharing, keepOnFailure, reused, page);
   }
 
   ClusterRequest inProcesses() {
-    return new ClusterRequest(spec, target, true, sharing, keepOnFailure, reused);
+    return new ClusterRequest(spec, target, true, sharing, keepOnFailure, reused, page);
   }
 
   ClusterRequest shared(Sharing other) {
-    return new ClusterRequest(spec, target, oneProcessPerNode, other, keepOnFailure, reused);
+    return new ClusterRequest(spec, target, oneProcessPerNode, other, keepOnFailure, reused, page);
   }
 
   ClusterRequest kept() {
-    return new ClusterRequest(spec, target, oneProcessPerNode, sharing, true, reused);
+    return new ClusterRequest(spec, target, oneProcessPerNode, sharing, true, reused, page);
   }
 
   ClusterRequest left() {
-    return new ClusterRequest(spec, target, oneProcessPerNode, sharing, keepOnFailure, true);
+    return new ClusterRequest(spec, target, oneProcessPerNode, sharing, keepOnFailure, true, page);
+  }
+
+  ClusterRequest withPage() {
+    return new ClusterRequest(
+        spec, target, oneProcessPerNode, sharing, keepOnFailure, reused, true);
+  }
+
+  /**
+   * Checks whether the cluster has a web page, by the test class or by the configuration of the
+   * run.
+   */
+  boolean hasPage(ExtensionContext context) {
+    return page || RunConfiguration.of(context).value(ConfigurationProperty.PAGE);
   }
 }

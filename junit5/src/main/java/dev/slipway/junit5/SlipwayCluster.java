@@ -79,4 +79,10 @@ public @interface SlipwayCluster {
    * this run.
    */
   boolean reused() default false;
+
+  /**
+   * Serves a web page for the cluster, see {@link ClusterExtension#page()}. If unspecified, the
+   * setting {@code slipway.page} applies, and by default there is none.
+   */
+  boolean page() default false;
 }

@@ -26,6 +26,12 @@ public final class TypedClusterExtension<D extends Deployment> extends ClusterLi
     return new TypedClusterExtension<>(request.kept());
   }
 
+  /** Serves a web page for the cluster, like {@link ClusterExtension#page()}. */
+  @CheckReturnValue
+  public TypedClusterExtension<D> page() {
+    return new TypedClusterExtension<>(request.withPage());
+  }
+
   /**
    * Returns the running cluster, like {@link ClusterExtension#deployment()}.
    *

@@ -14,7 +14,9 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.ClientLogin;
 import dev.slipway.core.target.ClusterNode;
+import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.core.target.LazyPage;
 import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -52,6 +54,8 @@ public final class KubernetesDeployment implements Deployment {
   private final KubernetesAccess access;
   private final List<ServerPod> nodes;
   private @Nullable AddressFollower following;
+  private final LazyPage page = new LazyPage();
+  private volatile Optional<VerificationReport> lastVerification = Optional.empty();
 
   KubernetesDeployment(TargetContext session, KubernetesAccess access) {
     this.session = session;
@@ -326,7 +330,17 @@ public final class KubernetesDeployment implements Deployment {
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
     Duration most = TimeLimit.positive("verification limit", limit);
-    return session.verifier().verify(plan(), access, most);
+    VerificationReport report = session.verifier().verify(plan(), access, most);
+    lastVerification = Optional.of(report);
+    return report;
+  }
+
+  @Override
+  public ClusterPage page() {
+    ClusterStatusReader status =
+        new ClusterStatusReader(
+            session, plan().name(), PodNames.namespace(plan(), NodeRole.BROKER));
+    return page.get(this, () -> status.read(lastVerification));
   }
 
   /**
@@ -440,6 +454,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @Override
   public synchronized void close() {
+    page.close();
     if (following != null) {
       following.close();
     }

@@ -65,6 +65,19 @@ public final class ConfigurationProperty<T> {
           "on",
           "Whether embedded clusters use a class-data archive and create a missing one (`on`), only use one (`prepared`), or neither (`off`)");
 
+  /** A switch that serves a web page for each cluster of JUnit tests. */
+  public static final ConfigurationProperty<Boolean> PAGE =
+      new ConfigurationProperty<>(
+          "page", ValueType.flag(), false, "Whether each cluster of JUnit tests has a web page");
+
+  /** The time for opening the page after the first failed test of a run. */
+  public static final ConfigurationProperty<Duration> PAGE_WAIT =
+      new ConfigurationProperty<>(
+          "page-wait",
+          ValueType.duration(),
+          Duration.ofSeconds(15),
+          "How long the first failed test of a run waits for a browser, if its cluster has a page");
+
   /** The image of the k3s container for JUnit tests. */
   public static final ConfigurationProperty<String> K3S_IMAGE =
       new ConfigurationProperty<>(
@@ -87,7 +100,7 @@ public final class ConfigurationProperty<T> {
   }
 
   static List<ConfigurationProperty<?>> all() {
-    return List.of(TARGET, REUSE, LINGER, KEEP_ON_FAILURE, ARCHIVE, K3S_IMAGE);
+    return List.of(TARGET, REUSE, LINGER, KEEP_ON_FAILURE, PAGE, PAGE_WAIT, ARCHIVE, K3S_IMAGE);
   }
 
   /** Returns the name, such as {@code slipway.k3s.image}. */

@@ -1,6 +1,7 @@
 package dev.slipway.core.model;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Formats texts for messages: on one line, with limited length and without secrets. */
 public final class PrintableText {
@@ -64,5 +65,15 @@ public final class PrintableText {
           false;
       default -> true;
     };
+  }
+
+  /** Returns a text for an element of HTML or XML, with character references instead of markup. */
+  public static String markup(String text) {
+    return text.lines()
+        .map(PrintableText::escaped)
+        .collect(Collectors.joining("\n"))
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;");
   }
 }

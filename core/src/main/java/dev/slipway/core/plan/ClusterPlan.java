@@ -311,6 +311,14 @@ public record ClusterPlan(
     return new PlanFormatter(this).toString();
   }
 
+  /**
+   * Returns the nodes with their ports and external addresses as a self-contained SVG image, for
+   * light and dark pages.
+   */
+  public String toSvg() {
+    return new PlanDiagram(this).draw();
+  }
+
   /** Returns a summary on one line. See {@link #describe()} for the whole plan. */
   @Override
   public String toString() {

@@ -165,6 +165,17 @@ public interface Deployment extends AutoCloseable {
   VerificationReport verify(Duration limit);
 
   /**
+   * Serves a web page that shows this cluster, and prints its link. Deployments of Slipway's
+   * targets have one page, which is closed with them. With other targets, each call opens a page
+   * that the caller has to close.
+   *
+   * @throws MissingProviderException if the artifact {@code slipway-page} is not on the class path
+   */
+  default ClusterPage page() {
+    return ClusterPage.Provider.load().open(this, () -> ClusterStatus.of(this));
+  }
+
+  /**
    * Prepares a backup of the cluster's content while the cluster is in use. The method {@code
    * to(folder)} of the result starts it. Records are read through the first listener that the
    * caller can reach.

@@ -48,6 +48,7 @@ final class Rules {
               Map.entry("mesh.osm", List.of("core", "kubernetes")),
               Map.entry("mesh.istio", List.of("core", "kubernetes")),
               Map.entry("tls", List.of("core")),
+              Map.entry("page", List.of("core", "verify")),
               Map.entry("verify", List.of("core")),
               Map.entry("backup", List.of("core", "verify")),
               Map.entry("embedded", List.of("core", "node")),

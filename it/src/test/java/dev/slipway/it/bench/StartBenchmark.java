@@ -32,6 +32,7 @@ public final class StartBenchmark {
   private static final String BASELINE = "spring-kafka-test, 1 + 3";
   private static final String KRAFT = "without ZooKeeper, one JVM";
   private static final String SECURED = "without ZooKeeper, secured";
+  private static final String PAGE = "without ZooKeeper, page open";
   private static final String KAFKA_4 = "Kafka 4.3, one JVM";
   private static final String FIRST_EVER = "one JVM, first start ever";
   private static final String REUSED = "reused";
@@ -90,6 +91,7 @@ public final class StartBenchmark {
     variants.put(REUSED_KRAFT, fixture(ours, cache, "reused", "kraft"));
     variants.put(KRAFT, fixture(ours, cache, "kraft"));
     variants.put(SECURED, fixture(ours, cache, "kraft", "secured"));
+    variants.put(PAGE, fixture(ours, cache, "kraft", "page"));
     variants.put(KAFKA_4, fixture(ours, cache, "kafka-4.3"));
     variants.put(KRAFT_BASELINE, java(otherTool("spring-kafka-test-4"), "bench.Fixture"));
     variants.put(BASELINE, java(otherTool("spring-kafka-test"), "bench.Fixture"));
@@ -251,7 +253,8 @@ public final class StartBenchmark {
                 goal(table, "one JVM", "memory", StartRun::mebibytes, 2.0),
                 goal(table, KRAFT, "first message", StartRun::first, 0.8),
                 goal(table, KRAFT, "memory", StartRun::mebibytes, 1.5),
-                securedGoal(table),
+                optionGoal(table, SECURED, 1.25),
+                optionGoal(table, PAGE, 1.1),
                 goal(table, REUSED, "first message", StartRun::first, 0.45),
                 goal(table, REUSED_AFTER_KILL, "first message", StartRun::first, 0.45),
                 goal(table, REUSED_KRAFT, "first message", StartRun::first, 0.45))
@@ -259,15 +262,15 @@ public final class StartBenchmark {
     return met ? 0 : 1;
   }
 
-  private boolean securedGoal(StringBuilder table) {
-    if (!measured.containsKey(SECURED) || !measured.containsKey(KRAFT)) {
+  private boolean optionGoal(StringBuilder table, String variant, double limit) {
+    if (!measured.containsKey(variant) || !measured.containsKey(KRAFT)) {
       return true;
     }
-    double ratio = ratio(SECURED, StartRun::first) / ratio(KRAFT, StartRun::first);
-    boolean met = ratio <= 1.25;
+    double ratio = ratio(variant, StartRun::first) / ratio(KRAFT, StartRun::first);
+    boolean met = ratio <= limit;
     table.append(
-        "%n%s: first message of %s %.2f times that of plaintext (goal: 1.25)"
-            .formatted(met ? "met" : "MISSED", SECURED, ratio));
+        "%n%s: first message of %s %.2f times that without the option (goal: %.2f)"
+            .formatted(met ? "met" : "MISSED", variant, ratio, limit));
     return met;
   }
 
@@ -290,7 +293,7 @@ public final class StartBenchmark {
   /** Returns the ratio to the baseline fixture of the same metadata mode. */
   private double ratio(String variant, ToDoubleFunction<StartRun> value) {
     boolean kraft =
-        List.of(KRAFT, SECURED, KAFKA_4, REUSED_KRAFT, KRAFT_BASELINE).contains(variant);
+        List.of(KRAFT, SECURED, PAGE, KAFKA_4, REUSED_KRAFT, KRAFT_BASELINE).contains(variant);
     return median(results(variant), value)
         / median(results(kraft ? KRAFT_BASELINE : BASELINE), value);
   }

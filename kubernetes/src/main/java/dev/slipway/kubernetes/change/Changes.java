@@ -35,6 +35,14 @@ public record Changes(List<Step> steps) {
     return isEmpty();
   }
 
+  /**
+   * Returns the steps with their risks and changes as a self-contained HTML page, for a pull
+   * request or a runbook.
+   */
+  public String toHtml() {
+    return ChangesPage.of(this);
+  }
+
   /** Returns the steps, each with its risk and a line for each of its changes. */
   @Override
   public String toString() {

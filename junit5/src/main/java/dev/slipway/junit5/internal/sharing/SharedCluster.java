@@ -3,6 +3,7 @@ package dev.slipway.junit5.internal.sharing;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.target.ClusterNode;
+import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.verify.KafkaClients;
 import java.time.Duration;
@@ -38,6 +39,7 @@ public final class SharedCluster
   private final ClusterLock lock;
   private @Nullable Deployment deployment;
   private @Nullable Admin admin;
+  private @Nullable ClusterPage page;
   private @Nullable RuntimeException failure;
   private @Nullable Object run;
   private volatile boolean kept;
@@ -85,7 +87,7 @@ public final class SharedCluster
     Deployment lost = deployment;
     if (lost != null) {
       deployment = null;
-      closeAdmin();
+      closeClients();
       try {
         end(lost);
       } catch (RuntimeException e) {
@@ -131,6 +133,15 @@ public final class SharedCluster
       admin = open;
     }
     return open;
+  }
+
+  /** Returns the web page of the cluster. The first call opens it. */
+  public synchronized ClusterPage page() {
+    if (page == null || page.isClosed()) {
+      page = deployment().page();
+      page.enableFaults();
+    }
+    return page;
   }
 
   ClusterLock lock() {
@@ -225,7 +236,7 @@ public final class SharedCluster
       return;
     }
     closed = true;
-    closeAdmin();
+    closeClients();
     Deployment left = deployment;
     if (left == null) {
       return;
@@ -245,7 +256,10 @@ public final class SharedCluster
     }
   }
 
-  private void closeAdmin() {
+  private void closeClients() {
+    if (page != null) {
+      page.close();
+    }
     if (admin != null) {
       admin.close(CLOSE_LIMIT);
       admin = null;

@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pod of a ZooKeeper server, KRaft controller or broker, which tests can stop and start to
@@ -70,7 +71,11 @@ public final class ServerPod implements ClusterNode {
 
   @Override
   public State state() {
-    Pod pod = client.pods().inNamespace(namespace).withName(name).get();
+    return state(client.pods().inNamespace(namespace).withName(name).get());
+  }
+
+  /** Returns the state of a node with this pod, or without one. */
+  public static State state(@Nullable Pod pod) {
     return pod != null && StoppedPods.runs(pod) ? State.RUNNING : State.STOPPED;
   }
 

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,6 +41,8 @@ public final class ClusterLease implements AutoCloseable {
   private static final Duration RENEWAL = Duration.ofSeconds(5);
   private static final String PURPOSE = "slipway.dev/purpose";
   private static final String STEPS = "slipway.dev/steps";
+  private static final String COMPLETED = "slipway.dev/completed-steps";
+  private static final String SEPARATOR = "; ";
 
   private final KubernetesClient client;
   private final String cluster;
@@ -54,6 +58,7 @@ public final class ClusterLease implements AutoCloseable {
           + ", "
           + UUID.randomUUID().toString().substring(0, 8);
   private String steps = "";
+  private final Set<String> completed = new LinkedHashSet<>();
   private volatile @Nullable Lease held;
   private volatile @Nullable String lost;
   private @Nullable ScheduledExecutorService renewal;
@@ -281,6 +286,7 @@ public final class ClusterLease implements AutoCloseable {
                   new LeaseBuilder(own)
                       .editMetadata()
                       .addToAnnotations(STEPS, steps)
+                      .addToAnnotations(COMPLETED, String.join(SEPARATOR, completed))
                       .endMetadata()
                       .editSpec()
                       .withRenewTime(now())
@@ -314,8 +320,26 @@ public final class ClusterLease implements AutoCloseable {
 
   /** Sets the remaining steps, which are written when the Lease is next taken or renewed. */
   public synchronized void keep(List<String> left) {
-    steps = String.join("; ", left);
+    completed.addAll(split(steps));
+    left.forEach(completed::remove);
+    steps = String.join(SEPARATOR, left);
   }
+
+  /**
+   * Reads the steps of the change that another process or thread is making; there are none if the
+   * Lease isn't held.
+   */
+  public HolderSteps stepsOfHolder() {
+    Lease lease = other(resource().get()).orElse(null);
+    return new HolderSteps(split(annotation(lease, COMPLETED)), split(annotation(lease, STEPS)));
+  }
+
+  private static List<String> split(String steps) {
+    return steps.isEmpty() ? List.of() : List.of(steps.split(SEPARATOR, -1));
+  }
+
+  /** The titles of the steps of a running change. */
+  public record HolderSteps(List<String> completed, List<String> remaining) {}
 
   /**
    * Renews the Lease before a change, and fails if this process has lost it. This prevents two

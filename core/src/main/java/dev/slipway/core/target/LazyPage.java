@@ -1,0 +1,36 @@
+package dev.slipway.core.target;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The page of one deployment, which is opened at its first use and closed with the deployment. */
+public final class LazyPage implements AutoCloseable {
+  private @Nullable ClusterPage page;
+  private boolean closed;
+
+  /** Creates an instance without a page. */
+  public LazyPage() {}
+
+  /**
+   * Returns the open page, or opens one.
+   *
+   * @throws IllegalStateException if this instance is closed
+   */
+  public synchronized ClusterPage get(Deployment deployment, Supplier<ClusterStatus> status) {
+    if (closed) {
+      throw new IllegalStateException("page: the deployment is closed (expected: an open one)");
+    }
+    if (page == null || page.isClosed()) {
+      page = ClusterPage.Provider.load().open(deployment, status);
+    }
+    return page;
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (page != null) {
+      page.close();
+    }
+  }
+}

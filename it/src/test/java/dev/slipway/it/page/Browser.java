@@ -1,0 +1,175 @@
+package dev.slipway.it.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.it.embedded.Until;
+import java.io.File;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+
+/** A headless Chromium that is controlled by the WebDriver protocol. It resolves no host names. */
+public final class Browser implements AutoCloseable {
+  private final ObjectMapper json = new ObjectMapper();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final Process driver;
+  private String session;
+
+  /** Starts a browser, or aborts the test if {@code chromedriver} isn't installed. */
+  public Browser() throws Exception {
+    Assumptions.assumeTrue(
+        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "chromedriver"))),
+        "chromedriver is not on the PATH");
+    driver =
+        new ProcessBuilder("chromedriver", "--port=0")
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    session =
+        "http://127.0.0.1:"
+            + driver
+                .inputReader()
+                .lines()
+                .filter(line -> line.contains("successfully"))
+                .findFirst()
+                .orElseThrow()
+                .replaceAll("\\D", "")
+            + "/session";
+    // Chromium has no sandbox for root, which is the user of many build containers.
+    List<String> options =
+        List.of(
+            "--headless",
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-dev-shm-usage",
+            "--no-proxy-server",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+    session +=
+        "/"
+            + post(
+                    "",
+                    Map.of(
+                        "capabilities",
+                        Map.of(
+                            "alwaysMatch", Map.of("goog:chromeOptions", Map.of("args", options)))))
+                .path("sessionId")
+                .asText();
+    screen(1280, "light");
+  }
+
+  private JsonNode post(String path, Map<String, ?> body) throws Exception {
+    HttpResponse<String> response =
+        http.send(
+            HttpRequest.newBuilder(URI.create(session + path))
+                .timeout(Until.LIMIT)
+                .POST(HttpRequest.BodyPublishers.ofString(json.writeValueAsString(body)))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return json.readTree(response.body()).path("value");
+  }
+
+  private JsonNode devTools(String command, Map<String, ?> parameters) throws Exception {
+    return post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+  }
+
+  public void open(String url) throws Exception {
+    post("/url", Map.of("url", url));
+  }
+
+  public void screen(int width, String colorScheme) throws Exception {
+    devTools(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+    devTools(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colorScheme))));
+  }
+
+  /** Returns the value of a JavaScript expression as text. */
+  public String evaluate(String expression, String... arguments) throws Exception {
+    return post("/execute/sync", Map.of("script", "return " + expression, "args", arguments))
+        .asText();
+  }
+
+  public String text(String id) throws Exception {
+    return evaluate("document.getElementById(arguments[0]).textContent", id);
+  }
+
+  /** Waits until an element contains all of these texts. */
+  public void await(String id, String... texts) throws Exception {
+    try {
+      Until.met(() -> Stream.of(texts).allMatch(text(id)::contains));
+    } catch (AssertionError e) {
+      throw new AssertionError(
+          id + " lacks " + List.of(texts) + ": " + evaluate("document.body.innerText"), e);
+    }
+  }
+
+  /** Waits until a button is enabled, and presses it by the keyboard. */
+  public void press(String label) throws Exception {
+    type("button[aria-label='" + label + "'][aria-disabled=false]", "\uE007");
+  }
+
+  /** Waits for an element, gives it the focus and presses keys. */
+  public void type(String selector, String keys) throws Exception {
+    Until.met(
+        () ->
+            evaluate(
+                    "[...document.querySelectorAll(arguments[0])].map(one => one.focus()).length",
+                    selector)
+                .equals("1"));
+    post(
+        "/actions",
+        Map.of(
+            "actions",
+            List.of(
+                Map.of(
+                    "type",
+                    "key",
+                    "id",
+                    "keyboard",
+                    "actions",
+                    keys.chars()
+                        .mapToObj(Character::toString)
+                        .flatMap(
+                            key ->
+                                Stream.of("keyDown", "keyUp")
+                                    .map(type -> Map.of("type", type, "value", key)))
+                        .toList()))));
+  }
+
+  /** Writes an image of the whole page into {@code target/screenshots}. */
+  public Path screenshot(String name) throws Exception {
+    return Files.write(
+        Files.createDirectories(Path.of("target", "screenshots")).resolve(name + ".png"),
+        Base64.getDecoder()
+            .decode(
+                devTools("Page.captureScreenshot", Map.of("captureBeyondViewport", true))
+                    .path("data")
+                    .asText()));
+  }
+
+  @Override
+  public void close() {
+    try {
+      http.sendAsync(
+              HttpRequest.newBuilder(URI.create(session)).DELETE().build(),
+              HttpResponse.BodyHandlers.discarding())
+          .join();
+    } finally {
+      driver.destroy();
+    }
+  }
+}

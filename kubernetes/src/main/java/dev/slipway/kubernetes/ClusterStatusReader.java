@@ -1,0 +1,66 @@
+package dev.slipway.kubernetes;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.target.ClusterStatus;
+import dev.slipway.core.target.ClusterStatus.NodeStatus;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.await.ClusterDiagnoser;
+import dev.slipway.kubernetes.internal.node.ServerPod;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the status of a cluster from its pods and its Lease. It follows later deployments, also
+ * those of other processes.
+ */
+record ClusterStatusReader(TargetContext session, String cluster, String namespace) {
+
+  ClusterStatus read(Optional<VerificationReport> verification) {
+    ClusterPlan plan = new ClusterAttacher(session).plan(cluster, namespace);
+    Map<String, Pod> pods = new HashMap<>();
+    for (String one : PodNames.namespaces(plan)) {
+      session
+          .client()
+          .pods()
+          .inNamespace(one)
+          .withLabels(Ownership.selector(cluster))
+          .list()
+          .getItems()
+          .forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
+    }
+    Map<String, String> problems = new HashMap<>();
+    if (!PodNames.nodes(plan).stream()
+        .map(pods::get)
+        .allMatch(pod -> pod != null && PodHealth.isReady(pod))) {
+      try (KubernetesAccess access = new KubernetesAccess(session, plan)) {
+        ClusterDiagnoser.of(session.client(), access)
+            .nodes()
+            .forEach(failure -> problems.put(failure.node(), failure.reason()));
+      }
+    }
+    ClusterLease.HolderSteps steps = session.lease(plan, "").stepsOfHolder();
+    return new ClusterStatus(
+        plan,
+        ServerPod.of(session, plan).stream()
+            .map(
+                node ->
+                    new NodeStatus(
+                        node,
+                        ServerPod.state(pods.get(node.name())),
+                        problems.getOrDefault(node.name(), ""),
+                        true,
+                        false))
+            .toList(),
+        steps.completed(),
+        steps.remaining(),
+        verification);
+  }
+}

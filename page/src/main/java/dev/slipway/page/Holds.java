@@ -1,0 +1,47 @@
+package dev.slipway.page;
+
+import dev.slipway.core.probe.TimeLimit;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The callers that wait while a browser shows the page. */
+final class Holds {
+  /** The time in which a browser that reloads the page connects again. */
+  private static final Duration RELOAD = Duration.ofSeconds(2);
+
+  private final EventStream events;
+  private final Map<Thread, String> messages = new ConcurrentHashMap<>();
+
+  Holds(EventStream events) {
+    this.events = events;
+  }
+
+  void hold(String message) {
+    Thread caller = Thread.currentThread();
+    messages.put(caller, message);
+    publish();
+    boolean held = events.hasBrowsers();
+    while (held) {
+      held =
+          events.await(
+                  () -> !events.hasBrowsers() || !messages.containsKey(caller),
+                  TimeLimit.in(ChronoUnit.FOREVER.getDuration()))
+              && messages.containsKey(caller)
+              && events.await(events::hasBrowsers, TimeLimit.in(RELOAD));
+    }
+    messages.remove(caller);
+    publish();
+  }
+
+  void release() {
+    messages.clear();
+    publish();
+  }
+
+  private synchronized void publish() {
+    events.publish("holds", List.copyOf(messages.values()));
+  }
+}

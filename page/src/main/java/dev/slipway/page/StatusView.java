@@ -1,0 +1,186 @@
+package dev.slipway.page;
+
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.target.ClusterNode;
+import dev.slipway.core.target.ClusterStatus;
+import dev.slipway.core.target.ClusterStatus.NodeStatus;
+import dev.slipway.core.target.Deployment;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads nodes, listeners, logs, steps and the last verification from the deployment, and runs the
+ * actions on its nodes.
+ */
+final class StatusView {
+  private final Deployment deployment;
+  private final Supplier<ClusterStatus> source;
+  private volatile @Nullable ClusterStatus last;
+  private volatile Optional<VerificationReport> ownVerification = Optional.empty();
+  private volatile boolean faults;
+
+  StatusView(Deployment deployment, Supplier<ClusterStatus> source) {
+    this.deployment = deployment;
+    this.source = source;
+  }
+
+  void enableFaults() {
+    faults = true;
+  }
+
+  Map<String, Object> read() {
+    ClusterStatus status = source.get();
+    last = status;
+    ClusterPlan plan = status.plan();
+    Map<String, Object> view =
+        new HashMap<>(
+            Map.of(
+                "name",
+                plan.name(),
+                "kraft",
+                !plan.voters().isEmpty(),
+                "summary",
+                "Kafka "
+                    + plan.spec().kafka().version()
+                    + " · "
+                    + plan.target()
+                    + MigrationSpec.phaseOf(plan.spec())
+                        .map(phase -> " · migration phase " + phase)
+                        .orElse(""),
+                "nodes",
+                status.nodes().stream().map(this::node).toList(),
+                "completed",
+                status.completedSteps(),
+                "remaining",
+                status.remainingSteps()));
+    status
+        .verification()
+        .or(() -> ownVerification)
+        .ifPresent(report -> view.put("verification", verification(report)));
+    return view;
+  }
+
+  private Map<String, Object> node(NodeStatus status) {
+    ClusterNode node = status.node();
+    return Map.of(
+        "name",
+        node.name(),
+        "id",
+        node.id(),
+        "role",
+        node.role().word(),
+        "state",
+        status.state().name().toLowerCase(Locale.ROOT),
+        "problem",
+        masked(status.problem()),
+        "actions",
+        List.copyOf(actions(status).keySet()));
+  }
+
+  private static Map<String, Object> verification(VerificationReport report) {
+    Map<String, Boolean> listeners = new TreeMap<>();
+    report.results().stream()
+        .filter(result -> result.probe().equals("round trip"))
+        .forEach(
+            result ->
+                listeners.merge(
+                    result.subject().replaceFirst("[^\\w-].*", ""),
+                    result.passed(),
+                    Boolean::logicalAnd));
+    return Map.of("passed", report.passed(), "text", report.toString(), "listeners", listeners);
+  }
+
+  List<Map<String, String>> listeners() {
+    return deployment.plan().listeners().stream()
+        .map(
+            listener ->
+                Map.of(
+                    "name",
+                    listener.kafkaName(),
+                    "protocol",
+                    listener.security().protocol(),
+                    "addresses",
+                    deployment.bootstrapServers(listener.name()),
+                    "settings",
+                    new TreeMap<>(deployment.clientSettings(listener.name()))
+                        .entrySet().stream()
+                            .map(
+                                setting ->
+                                    setting.getKey()
+                                        + "="
+                                        + Secrets.masked(
+                                            setting.getKey(), setting.getValue().toString()))
+                            .collect(Collectors.joining("\n"))))
+        .toList();
+  }
+
+  String log(String node) {
+    return masked(String.join("\n", find(node).node().lastLogLines()));
+  }
+
+  /** Masks the values of secret settings and variables, which plug-ins may log. */
+  private String masked(String text) {
+    return status().plan().workloads().stream()
+        .map(WorkloadPlan::asked)
+        .flatMap(
+            nodes ->
+                Stream.concat(
+                    nodes.settings().entrySet().stream(),
+                    nodes.pod().environment().entrySet().stream()))
+        .filter(setting -> Secrets.isSecret(setting.getKey()) && !setting.getValue().isBlank())
+        .map(Map.Entry::getValue)
+        .reduce(text, (rest, secret) -> rest.replace(secret, Secrets.MASK));
+  }
+
+  void verify() {
+    ownVerification = Optional.of(deployment.verify());
+  }
+
+  void act(String action, String node) {
+    Optional.ofNullable(actions(find(node)).get(action))
+        .orElseThrow(() -> new NoSuchElementException("no such action for " + node))
+        .run();
+  }
+
+  private Map<String, Runnable> actions(NodeStatus status) {
+    ClusterNode node = status.node();
+    Map<String, Runnable> actions = new LinkedHashMap<>();
+    if (faults) {
+      actions.put("stop", node::stop);
+      if (status.canBeKilled()) {
+        actions.put("kill", node::kill);
+      }
+      if (status.canBePaused()) {
+        actions.put("pause", node::pause);
+      }
+      actions.put("start", status.state() == ClusterNode.State.PAUSED ? node::resume : node::start);
+    }
+    return actions;
+  }
+
+  private ClusterStatus status() {
+    return Objects.requireNonNullElseGet(last, source);
+  }
+
+  private NodeStatus find(String node) {
+    return status().nodes().stream()
+        .filter(status -> status.node().name().equals(node))
+        .findFirst()
+        .orElseThrow(() -> new NoSuchElementException("no such node"));
+  }
+}
