@@ -13,10 +13,12 @@ import java.util.concurrent.TimeUnit;
  */
 final class ClusterPoller implements AutoCloseable {
   private final EventStream events;
+  private final StatusView status;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   ClusterPoller(Deployment deployment, StatusView status, EventStream events) {
     this.events = events;
+    this.status = status;
     PageClients clients = new PageClients(deployment);
     TopicsView topics = new TopicsView(clients);
     poll("status", Duration.ofSeconds(1), status::read, () -> {});
@@ -28,6 +30,7 @@ final class ClusterPoller implements AutoCloseable {
   }
 
   private void poll(String name, Duration interval, Callable<Object> section, Runnable end) {
+    events.remove(name);
     LoopbackServer.daemon(
             () -> {
               try {
@@ -45,11 +48,16 @@ final class ClusterPoller implements AutoCloseable {
 
   private void publish(String name, Callable<Object> section) {
     try {
-      events.publish(name, section.call());
+      Object value = section.call();
+      if (closed.getCount() > 0) {
+        events.publish(name, value);
+      }
     } catch (Exception e) {
       if (closed.getCount() > 0) {
         events.publishError(
-            name, "not up to date: " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            name,
+            status.masked(
+                "not up to date: " + Objects.requireNonNullElse(e.getCause(), e).getMessage()));
       }
     }
   }

@@ -42,6 +42,11 @@ final class EventStream {
     notifyAll();
   }
 
+  /** Removes a value that is out of date. */
+  synchronized void remove(String name) {
+    latest.remove(name);
+  }
+
   /** Writes events until the browser or this stream is closed. */
   void serve(HttpExchange exchange, Runnable connected) throws IOException {
     addBrowsers(1);

@@ -17,7 +17,7 @@ record GroupsView(PageClients clients, TopicsView topics) {
   List<Map<String, Object>> read() throws ExecutionException, InterruptedException {
     Admin admin = clients.admin();
     List<String> names =
-        admin.listConsumerGroups().valid().get().stream()
+        admin.listConsumerGroups().all().get().stream()
             .map(ConsumerGroupListing::groupId)
             .sorted()
             .limit(MOST_GROUPS)

@@ -18,6 +18,7 @@ import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
 
 /**
  * An HTTP server on the loopback address. Any website can send requests there, so each needs the
@@ -32,6 +33,7 @@ final class LoopbackServer implements AutoCloseable {
   private final HttpServer server;
   private final String prefix;
   private final int port;
+  private final UnaryOperator<String> mask;
 
   /**
    * Handles a request for a path below the token. It throws a {@link NoSuchElementException} for an
@@ -41,7 +43,8 @@ final class LoopbackServer implements AutoCloseable {
     void handle(String path, HttpExchange exchange) throws IOException;
   }
 
-  LoopbackServer(Handler get, Handler post) {
+  LoopbackServer(Handler get, Handler post, UnaryOperator<String> mask) {
+    this.mask = mask;
     byte[] token = new byte[TOKEN_BYTES];
     new SecureRandom().nextBytes(token);
     prefix = "/" + HexFormat.of().formatHex(token) + "/";
@@ -95,13 +98,13 @@ final class LoopbackServer implements AutoCloseable {
         handler.handle(path.substring(prefix.length()), exchange);
       }
     } catch (RuntimeException e) {
-      // Further lines may be those of a log, with secrets.
+
       fail(
           exchange,
           e instanceof NoSuchElementException
               ? HttpURLConnection.HTTP_NOT_FOUND
               : HttpURLConnection.HTTP_CONFLICT,
-          String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+          mask.apply(String.valueOf(e.getMessage())));
     } finally {
       exchange.close();
     }

@@ -81,8 +81,7 @@ final class PageClients {
   }
 
   /**
-   * Returns the result for one topic, partition or group; empty if that was deleted or its broker
-   * is down.
+   * Returns the result for one partition or group; empty if that was deleted or its broker is down.
    */
   static <T> Optional<T> ifAvailable(KafkaFuture<T> result) {
     return result

@@ -3,16 +3,15 @@ package dev.slipway.page;
 import dev.slipway.core.model.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -30,7 +29,12 @@ final class RecordsView {
 
   private final PageClients clients;
   private final TopicsView topics;
-  private final Deque<Map<String, Object>> latest = new ArrayDeque<>();
+  private final NavigableMap<Position, Map<String, Object>> latest =
+      new TreeMap<>(
+          Comparator.comparingLong(Position::time)
+              .thenComparing(Position::partition)
+              .thenComparingLong(Position::offset)
+              .reversed());
   private final Map<TopicPartition, Long> positions = new HashMap<>();
   private @Nullable Consumer<byte[], byte[]> consumer;
 
@@ -39,7 +43,7 @@ final class RecordsView {
     this.topics = topics;
   }
 
-  /** Returns the records, the last one that was read first. */
+  /** Returns the records, the latest timestamp first. */
   List<Map<String, Object>> read() {
     Map<TopicPartition, Long> ends =
         topics.ends().entrySet().stream()
@@ -48,11 +52,9 @@ final class RecordsView {
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     positions.keySet().retainAll(ends.keySet());
     if (!ends.isEmpty()) {
-      StreamSupport.stream(assigned(ends).poll(Duration.ofMillis(100)).spliterator(), false)
-          .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
-          .forEach(this::add);
+      assigned(ends).poll(Duration.ofMillis(100)).forEach(this::add);
     }
-    return List.copyOf(latest);
+    return List.copyOf(latest.values());
   }
 
   private Consumer<byte[], byte[]> assigned(Map<TopicPartition, Long> ends) {
@@ -75,7 +77,8 @@ final class RecordsView {
   private void add(ConsumerRecord<byte[], byte[]> record) {
     TopicPartition partition = new TopicPartition(record.topic(), record.partition());
     positions.merge(partition, record.offset() + 1, Math::max);
-    latest.addFirst(
+    latest.put(
+        new Position(record.timestamp(), partition.toString(), record.offset()),
         Map.of(
             "time",
             record.timestamp(),
@@ -99,7 +102,7 @@ final class RecordsView {
                                 : Secrets.masked(header.key(), text(header.value()))))
                 .collect(Collectors.joining("\n"))));
     if (latest.size() > MOST_RECORDS) {
-      latest.removeLast();
+      latest.pollLastEntry();
     }
   }
 
@@ -124,4 +127,6 @@ final class RecordsView {
       consumer.close(Duration.ZERO);
     }
   }
+
+  private record Position(long time, String partition, long offset) {}
 }

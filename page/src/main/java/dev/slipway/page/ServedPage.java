@@ -28,7 +28,7 @@ final class ServedPage implements ClusterPage {
   ServedPage(Deployment deployment, Supplier<ClusterStatus> status) {
     this.deployment = deployment;
     this.status = new StatusView(deployment, status);
-    this.server = new LoopbackServer(this::get, this::post);
+    this.server = new LoopbackServer(this::get, this::post, this.status::masked);
   }
 
   private void get(String path, HttpExchange exchange) throws IOException {

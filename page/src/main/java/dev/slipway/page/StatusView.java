@@ -9,6 +9,7 @@ import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.ClusterStatus.NodeStatus;
 import dev.slipway.core.target.Deployment;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +73,10 @@ final class StatusView {
         .verification()
         .or(() -> ownVerification)
         .ifPresent(report -> view.put("verification", verification(report)));
+    view.put(
+        "outdated",
+        plan.brokers().size() != deployment.plan().brokers().size()
+            || !plan.listeners().equals(deployment.plan().listeners()));
     return view;
   }
 
@@ -92,7 +97,7 @@ final class StatusView {
         List.copyOf(actions(status).keySet()));
   }
 
-  private static Map<String, Object> verification(VerificationReport report) {
+  private Map<String, Object> verification(VerificationReport report) {
     Map<String, Boolean> listeners = new TreeMap<>();
     report.results().stream()
         .filter(result -> result.probe().equals("round trip"))
@@ -102,7 +107,8 @@ final class StatusView {
                     result.subject().replaceFirst("[^\\w-].*", ""),
                     result.passed(),
                     Boolean::logicalAnd));
-    return Map.of("passed", report.passed(), "text", report.toString(), "listeners", listeners);
+    return Map.of(
+        "passed", report.passed(), "text", masked(report.toString()), "listeners", listeners);
   }
 
   List<Map<String, String>> listeners() {
@@ -114,6 +120,10 @@ final class StatusView {
                     listener.kafkaName(),
                     "protocol",
                     listener.security().protocol(),
+                    "route",
+                    listener.port() == 0 || listener.opensOutside()
+                        ? "from here"
+                        : "through a forwarded port",
                     "addresses",
                     deployment.bootstrapServers(listener.name()),
                     "settings",
@@ -121,12 +131,18 @@ final class StatusView {
                         .entrySet().stream()
                             .map(
                                 setting ->
-                                    setting.getKey()
-                                        + "="
-                                        + Secrets.masked(
-                                            setting.getKey(), setting.getValue().toString()))
+                                    property(setting.getKey(), setting.getValue().toString()))
                             .collect(Collectors.joining("\n"))))
         .toList();
+  }
+
+  /** Returns a line of a properties file. The certificates of CAs are public. */
+  private static String property(String name, String value) {
+    return name
+        + "="
+        + (name.equals("ssl.truststore.certificates") ? value : Secrets.masked(name, value))
+            .replace("\\", "\\\\")
+            .replace("\n", "\\n");
   }
 
   String log(String node) {
@@ -134,8 +150,8 @@ final class StatusView {
   }
 
   /** Masks the values of secret settings and variables, which plug-ins may log. */
-  private String masked(String text) {
-    return status().plan().workloads().stream()
+  String masked(String text) {
+    return deployment.plan().workloads().stream()
         .map(WorkloadPlan::asked)
         .flatMap(
             nodes ->
@@ -144,6 +160,7 @@ final class StatusView {
                     nodes.pod().environment().entrySet().stream()))
         .filter(setting -> Secrets.isSecret(setting.getKey()) && !setting.getValue().isBlank())
         .map(Map.Entry::getValue)
+        .sorted(Comparator.comparingInt(String::length).reversed())
         .reduce(text, (rest, secret) -> rest.replace(secret, Secrets.MASK));
   }
 

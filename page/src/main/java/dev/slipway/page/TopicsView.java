@@ -1,6 +1,7 @@
 package dev.slipway.page;
 
 import dev.slipway.core.plan.ClusterPlan;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,9 +15,11 @@ import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the brokers, and the topics with their partitions. */
@@ -50,11 +53,17 @@ final class TopicsView {
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
     List<String> shown = names.stream().limit(MOST_TOPICS).toList();
-    List<TopicDescription> topics =
-        shown.stream()
-            .map(admin.describeTopics(shown).topicNameValues()::get)
-            .flatMap(topic -> PageClients.ifAvailable(topic).stream())
-            .toList();
+    List<TopicDescription> topics = new ArrayList<>();
+    for (KafkaFuture<TopicDescription> topic :
+        shown.stream().map(admin.describeTopics(shown).topicNameValues()::get).toList()) {
+      try {
+        topics.add(topic.get());
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+          throw e;
+        }
+      }
+    }
     readEnds(topics);
     return Map.of(
         "brokers",

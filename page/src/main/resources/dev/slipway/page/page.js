@@ -75,14 +75,14 @@ function nodeRow(node) {
     node.actions.map(name => action(name, `${name}/${node.name}`, enabled[name] ?? node.state !== 'stopped', node.name))];
 }
 
-function listener({name, protocol, addresses, settings}) {
+function listener({name, protocol, route, addresses, settings}) {
   const copy = element('button', {'data-key': 'copy ' + name}, 'Copy settings');
   copy.onclick = () => navigator.clipboard.writeText(settings).then(() => copy.textContent = 'Copied');
   const verified = state.status.verification?.listeners[name];
   return [
     details('listener ' + name,
       [name, ' ', span('muted', protocol), ' ', verified === undefined ? span('muted', '· not verified')
-        : span(verified ? 'good' : 'bad', verified ? '· verified from here' : '· verification failed')],
+        : span(verified ? 'good' : 'bad', verified ? '· verified ' + route : '· verification failed')],
       element('pre', {}, settings), copy),
     element('p', {}, code(addresses.replaceAll(',', ', ')))];
 }
@@ -126,7 +126,8 @@ function render() {
     [...errors].map(([source, text]) => element('p', {class: 'bad'}, `${source}: ${text}`)));
   const columns = ['Name', 'Role', 'State', 'Actions'].slice(0, status.nodes.some(node => node.actions.length) ? 4 : 3);
   show('nodes', table(columns, status.nodes.map(node => nodeRow(node).slice(0, columns.length)), 'No nodes.'));
-  show('listeners', state.listeners.flatMap(listener));
+  show('listeners', status.outdated ? note('Brokers or listeners have changed. Open the page of the new deployment.') : [],
+    state.listeners.flatMap(listener));
   show('steps', steps(status));
   show('topics', table(['Name', 'Partitions', 'Leaders', 'Replicas'], state.topics.topics.map(topicRow), 'No topics.'),
     state.topics.omitted ? note(`${state.topics.omitted} more topics aren't shown.`) : []);

@@ -58,12 +58,22 @@ class ConfigurationTest {
   void readsEachPropertyFromEachSource() {
     Map<ConfigurationProperty<?>, String> values =
         Map.of(
-            TARGET, "k3s",
-            REUSE, "true",
-            LINGER, "PT5M",
-            KEEP_ON_FAILURE, "true",
-            ARCHIVE, "prepared",
-            K3S_IMAGE, "rancher/k3s:v1.33.1-k3s1");
+            TARGET,
+            "k3s",
+            REUSE,
+            "true",
+            LINGER,
+            "PT5M",
+            KEEP_ON_FAILURE,
+            "true",
+            ConfigurationProperty.PAGE,
+            "true",
+            ConfigurationProperty.PAGE_WAIT,
+            "PT1M",
+            ARCHIVE,
+            "prepared",
+            K3S_IMAGE,
+            "rancher/k3s:v1.33.1-k3s1");
 
     assertThat(values.keySet()).containsExactlyInAnyOrderElementsOf(ConfigurationProperty.all());
     values.forEach(
@@ -183,7 +193,7 @@ class ConfigurationTest {
             "system property slipway.targets: unknown, and has no effect (expected: slipway.target)",
             "system property slipway.moon.url: unknown, and has no effect (expected: one of"
                 + " slipway.target, slipway.reuse, slipway.linger, slipway.keep-on-failure,"
-                + " slipway.archive, slipway.k3s.image)",
+                + " slipway.page, slipway.page-wait, slipway.archive, slipway.k3s.image)",
             "environment variable SLIPWAY_REUSED: unknown, and has no effect (expected:"
                 + " SLIPWAY_REUSE)");
   }

@@ -50,6 +50,7 @@ public final class Browser implements AutoCloseable {
     List<String> options =
         List.of(
             "--headless",
+            "--hide-scrollbars",
             "--no-sandbox",
             "--disable-gpu",
             "--disable-dev-shm-usage",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
@@ -61,15 +62,21 @@ class PageTest {
                             .topic("orders", topic -> topic.partitions(3))
                             .topic("payments"))
                 .deployTo(EmbeddedTarget.create().oneProcessPerNode())) {
+      TimeLimit opening = TimeLimit.in(Until.LIMIT);
       browser.open(kafka.page().url());
-      browser.await("nodes", "shop-zookeeper-2", "broker, controller");
+      browser.await("nodes", "shop-zookeeper-2");
+      System.out.println("The page shows the nodes after " + opening.elapsed().toMillis() + " ms");
+      browser.await("nodes", "broker, controller");
       for (int order = 1; order <= 3; order++) {
         send(
             kafka,
             new ProducerRecord<>("orders", 0, "order-" + order, "{\"quantity\": " + order + "}"));
       }
-      commit(kafka, "billing");
+      TimeLimit reading = TimeLimit.in(Until.LIMIT);
       browser.await("records", "order-1", "{\"quantity\": 3}");
+      System.out.println(
+          "The page shows the records after " + reading.elapsed().toMillis() + " ms");
+      commit(kafka, "billing");
       browser.await("groups", "billing", "orders: 2");
       kafka.verify(Until.LIMIT).orThrow();
       browser.await(
