@@ -86,6 +86,7 @@ class DiffClusterTest {
   }
 
   @Test
+  @Repeat
   void listsAllChangesOfDeployment() {
     real.registerNamespace(NAME);
     Random random = new Random(Long.getLong("walk.seed", 1));

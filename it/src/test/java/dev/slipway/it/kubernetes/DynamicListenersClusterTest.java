@@ -45,6 +45,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Repeat
 class DynamicListenersClusterTest {
   private static final String NAME = "switched";
   private static final String TOPIC = "t";

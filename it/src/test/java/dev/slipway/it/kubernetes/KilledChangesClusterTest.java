@@ -51,6 +51,7 @@ class KilledChangesClusterTest {
   }
 
   @Test
+  @Repeat
   void losesNoRecord(@TempDir Path folder) throws Exception {
     KubernetesTarget target = real.target();
     String name = real.registerNamespace("heirs");

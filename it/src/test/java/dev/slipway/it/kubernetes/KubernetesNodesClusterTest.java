@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("cluster")
 @Isolated("adds Kubernetes nodes")
+@Repeat
 class KubernetesNodesClusterTest {
   private static final String NAME = "machines";
   private static final String UNREACHABLE = "192.0.2.";
@@ -102,7 +103,6 @@ class KubernetesNodesClusterTest {
    * cluster's objects are enough for it, so a quota prevents its pods.
    */
   @Test
-  @Repeat
   void keepsAddressesWhenNodesAreAdded() {
     real.createNamespace(NAME);
     real.client()

@@ -95,6 +95,7 @@ class KubernetesTargetClusterTest {
    */
   @ParameterizedTest
   @MethodSource("dev.slipway.it.dsl.MetadataMode#combined")
+  @Repeat
   void upgradesBrokersWithoutRecordLoss(MetadataMode mode) throws Exception {
     String name = mode.named("rolling");
     boolean zookeeper = mode == MetadataMode.ZOOKEEPER;

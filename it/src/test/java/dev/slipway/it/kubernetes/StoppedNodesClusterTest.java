@@ -89,6 +89,7 @@ class StoppedNodesClusterTest {
   }
 
   @Test
+  @Repeat
   void startsStoppedNodesWithNextDeployment() {
     ClusterSpec spec = spec(MetadataMode.ZOOKEEPER, "forgotten", 1, 2);
     try (KubernetesDeployment crashed = target("forgotten").deploy(spec)) {

@@ -136,9 +136,10 @@ class SpecCopyTest {
   void replacesOnlyTheAttributeThatIsSet() throws ReflectiveOperationException {
     Map<String, Integer> replaced = new HashMap<>();
     for (Class<?> type : values.keySet()) {
+      List<Method> accessors = accessors(type);
       for (Object base : values.get(type)) {
         for (Object other : values.get(type)) {
-          for (Method accessor : accessors(type)) {
+          for (Method accessor : accessors) {
             if (replace(type, base, other, accessor)) {
               replaced.merge(type.getSimpleName() + "." + accessor.getName(), 1, Integer::sum);
             }
