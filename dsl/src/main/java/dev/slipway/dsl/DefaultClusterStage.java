@@ -7,6 +7,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
@@ -70,7 +71,9 @@ final class DefaultClusterStage implements VariedSentence {
         MigrationSpec.controllersOf(spec).map(KraftSpec::toBuilder).orElseGet(KraftSpec::builder);
     described.accept(varied);
     KraftSpec kraft = varied.build();
-    return with(Call.once("quorum", kraft, builder -> builder.quorum(kraft)));
+    DefaultClusterStage next = with(Call.once("quorum", kraft, builder -> builder.quorum(kraft)));
+    return new DefaultClusterStage(
+        () -> MigrationCopies.withKraft(beginning.get().build(), kraft).toBuilder(), next.calls);
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.NodeSpec;
-import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.function.Consumer;
 
@@ -37,7 +36,7 @@ public interface VariedSentence extends MeshlessSentence {
 
   /**
    * Changes the configuration of the KRaft controllers. Other metadata storage, such as ZooKeeper,
-   * is replaced by new controllers.
+   * is replaced by new controllers, and the broker settings for ZooKeeper are left out.
    *
    * @throws IllegalArgumentException if a value is wrong
    * @throws IllegalStateException if this part or a value in it is set twice
@@ -46,17 +45,24 @@ public interface VariedSentence extends MeshlessSentence {
 
   /**
    * Sets the number of KRaft controllers. Controllers that replace ZooKeeper get its storage, or
-   * that of the brokers if the servers aren't Slipway's. Deploying the result migrates the cluster.
+   * that of the brokers if the servers aren't Slipway's, and the image pull secrets of the brokers.
+   * Deploying the result migrates the cluster.
    *
    * @throws IllegalArgumentException if the number is less than 1
    * @throws IllegalStateException if the quorum is set twice
    */
   default VariedSentence kraft(int controllers) {
     ClusterSpec spec = build();
+    if (MigrationSpec.controllersOf(spec).isPresent()) {
+      return kraft(kraft -> kraft.controllers(controllers));
+    }
     NodeSpec former = spec.quorum() instanceof NodeSpec nodes ? nodes : spec.kafka();
-    StorageSpec storage =
-        MigrationSpec.controllersOf(spec).map(NodeSpec::storage).orElseGet(former::storage);
-    return kraft(kraft -> kraft.controllers(controllers).storage(storage));
+    return kraft(
+        kraft ->
+            kraft
+                .controllers(controllers)
+                .storage(former.storage())
+                .pod(pod -> spec.kafka().pod().imagePullSecrets().forEach(pod::imagePullSecret)));
   }
 
   /**

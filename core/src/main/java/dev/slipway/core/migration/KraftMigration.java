@@ -104,7 +104,7 @@ public record KraftMigration(
 
   private ClusterSpec at(Phase phase) {
     return deployed.toBuilder()
-        .kafka(kafka -> kafka.resources(wanted.kafka().resources()))
+        .kafka(kafka -> kafka.resources(wanted.kafka().resources()).pod(wanted.kafka().pod()))
         .migration(new MigrationSpec(controllers(), phase))
         .build();
   }

@@ -8,7 +8,9 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.MetadataLogClient;
@@ -112,7 +114,8 @@ public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
                 readKraft(State.PRE_MIGRATION);
                 yield readZooKeeper().inventory();
               }
-              case DUAL_WRITE, KRAFT_BROKERS, BROKER_ROLLBACK -> compare();
+              case DUAL_WRITE, KRAFT_BROKERS -> compare();
+              case BROKER_ROLLBACK -> readCurrentZooKeeper().inventory();
               case FINALIZATION -> readKraft(State.POST_MIGRATION);
               case CONTROLLER_REMOVAL -> readZooKeeper().inventory();
             });
@@ -124,9 +127,11 @@ public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
    */
   private MetadataInventory compare() throws IOException {
     MetadataInventory before = readKraft(State.MIGRATION);
-    ZooKeeperMetadata znodes = readZooKeeper();
-    if (!znodes.isCopied()) {
-      throw new IOException("the controllers don't write to ZooKeeper yet");
+    ZooKeeperMetadata znodes = readCurrentZooKeeper();
+    if (plan.usesKraft(NodeRole.BROKER) && !znodes.underReplicated().isEmpty()) {
+      throw new IOException(
+          "partitions are under-replicated: "
+              + znodes.underReplicated().stream().limit(MOST_LINES).toList());
     }
     MetadataInventory zookeeper = znodes.inventory();
     MetadataInventory after = readKraft(State.MIGRATION);
@@ -142,26 +147,56 @@ public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
               + " (expected: as in ZooKeeper, "
               + zookeeper
               + ")\n  - "
-              + String.join("\n  - ", differences));
+              + String.join("\n  - ", differences)
+              + "\n  A restart of the leading controller overwrites ZooKeeper with the metadata of KRaft.");
     }
     return after;
   }
 
+  /**
+   * Waits until ZooKeeper has all changes of the controllers, so that a rollback loses none.
+   * Controllers without a leader aren't awaited.
+   */
+  public void awaitDualWrite() {
+    retrying("the controllers can't be removed yet", this::readCurrentZooKeeper);
+  }
+
+  private ZooKeeperMetadata readCurrentZooKeeper() throws IOException {
+    ControllerLook status = quorum();
+    KraftMetadata kraft = new KraftMetadata();
+    long committed = status.leader().isPresent() ? read(status, kraft) : -1;
+    TimeLimit delay = TimeLimit.in(RESPONSE);
+    try (ZooKeeperClient client = connect()) {
+      while (kraft.state() == State.MIGRATION
+          && new ZooKeeperMetadata(client.readTrees(List.of(ZooKeeperMetadata.MIGRATION)))
+                  .kraftOffset()
+              < committed) {
+        if (!delay.sleep(INTERVAL)) {
+          throw new IOException(
+              "ZooKeeper lacks the controllers' changes up to offset " + committed);
+        }
+      }
+      return new ZooKeeperMetadata(client.readTrees(ZooKeeperMetadata.ROOTS));
+    }
+  }
+
+  private ControllerLook quorum() {
+    return ControllerLook.at(plan.voters(), access::controller, security(), RESPONSE);
+  }
+
+  private long read(ControllerLook status, KraftMetadata metadata) throws IOException {
+    VoterPlan leader = plan.voters().get(status.leader().orElseThrow() - ControllerPlan.FIRST_ID);
+    return MetadataLogClient.read(access.controller(leader).orElseThrow(), security(), metadata);
+  }
+
   private MetadataInventory readKraft(State expected) throws IOException {
-    ListenerSecurity security = security();
-    ControllerLook status =
-        ControllerLook.at(plan.voters(), access::controller, security, RESPONSE);
+    ControllerLook status = quorum();
     Optional<String> incomplete = status.whyNotWhole();
     if (incomplete.isPresent()) {
       throw new IOException(incomplete.get());
     }
     KraftMetadata metadata = new KraftMetadata();
-    MetadataLogClient.read(
-        access
-            .controller(plan.voters().get(status.leader().orElseThrow() - ControllerPlan.FIRST_ID))
-            .orElseThrow(),
-        security,
-        metadata);
+    read(status, metadata);
     if (metadata.state() != expected) {
       throw new IOException(
           "the controllers are in state " + metadata.state() + " (expected: " + expected + ")");

@@ -88,8 +88,8 @@ final class MigrationChecks {
                     MigrationCopies.withoutMigration(deployed),
                     MigrationCopies.withoutMigration(wanted)));
     if (deployed.migration().isPresent()) {
-      // Brokers may need more memory to get any further.
-      changed.remove("kafka.resources");
+      // Brokers may need more memory or other variables to get any further.
+      changed.removeAll(List.of("kafka.resources", "kafka.pod"));
     }
     if (MigrationSpec.controllersOf(deployed)
         .filter(running -> running.count() != controllers.count())

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.migration.MetadataInventory.Kind;
+import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.problem.Problem;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -83,8 +85,28 @@ public final class ZooKeeperMetadata {
     return json(CONTROLLER).path("brokerid").asInt() >= ControllerPlan.FIRST_ID;
   }
 
-  boolean isCopied() {
-    return hasKraftController() && json(MIGRATION).path("kraft_metadata_offset").asLong() > 0;
+  /**
+   * Returns the offset of the last metadata record that controllers have written here; negative
+   * before the copy.
+   */
+  long kraftOffset() {
+    return json(MIGRATION).path("kraft_metadata_offset").asLong(-1);
+  }
+
+  List<String> underReplicated() {
+    List<String> partitions = new ArrayList<>();
+    forEach(
+        TOPIC,
+        (path, topic) ->
+            topic.path("partitions").properties().stream()
+                .filter(
+                    replicas ->
+                        json(path.group() + "/partitions/" + replicas.getKey() + "/state")
+                                .path("isr")
+                                .size()
+                            < replicas.getValue().size())
+                .forEach(replicas -> partitions.add(path.group(1) + "-" + replicas.getKey())));
+    return partitions;
   }
 
   /** Returns the reasons why a migration of this metadata would hang or lose data. */
@@ -153,6 +175,7 @@ public final class ZooKeeperMetadata {
    * Returns a copy for other servers. It has no registrations of brokers, no secrets, and no
    * settings that load plug-ins.
    */
+  @CheckReturnValue
   public ZooKeeperMetadata forRehearsal() {
     SortedMap<String, String> copy = new TreeMap<>(znodes);
     copy.keySet()

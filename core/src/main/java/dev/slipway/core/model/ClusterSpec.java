@@ -34,8 +34,7 @@ public abstract class ClusterSpec {
    * unspecified, {@value #DEFAULT_NAME}.
    */
   @Value.Default
-  @Format(TextFormat.CLUSTER_NAME)
-  public String name() {
+  @Format(TextFormat.CLUSTER_NAME) public String name() {
     return DEFAULT_NAME;
   }
 

@@ -45,11 +45,12 @@ public final class MetadataLogClient {
   }
 
   /**
-   * Reads at least the records that are committed when it begins.
+   * Reads at least the records that are committed when it begins, and returns the offset of the
+   * last of them.
    *
    * @throws IOException if the controller isn't the leader, or doesn't respond in time
    */
-  public static void read(Endpoint leader, ListenerSecurity security, RecordReader reader)
+  public static long read(Endpoint leader, ListenerSecurity security, RecordReader reader)
       throws IOException {
     try (KafkaProtocolClient client = KafkaProtocolClient.open(leader, security, RESPONSE)) {
       MetadataLogClient log = new MetadataLogClient(client, reader);
@@ -60,6 +61,7 @@ public final class MetadataLogClient {
       while (log.offset < committed) {
         log.fetch();
       }
+      return committed - 1;
     }
   }
 

@@ -39,7 +39,12 @@ class KraftMigrationClusterTest {
   private ClusterSpec withZooKeeper(String name, int servers, int brokers) {
     return cluster(real.registerNamespace(name))
         .zookeeper(zookeeper -> zookeeper.servers(servers).storage(persistent("1Gi")))
-        .kafka(kafka -> kafka.brokers(brokers).storage(persistent("1Gi")))
+        .kafka(
+            kafka ->
+                kafka
+                    .brokers(brokers)
+                    .setting("offsets.topic.num.partitions", "3")
+                    .storage(persistent("1Gi")))
         .expose(nodePortPerBroker())
         .build();
   }
@@ -47,7 +52,7 @@ class KraftMigrationClusterTest {
   @Test
   void reachesKafka4InThreeDeployments() throws Exception {
     ClusterSpec zookeeper = withZooKeeper("to-kraft", 1, 2);
-    ClusterSpec kraft = cluster(zookeeper).kraft(3).build();
+    ClusterSpec kraft = cluster(zookeeper).kraft(1).build();
     List<String> restarts = new CopyOnWriteArrayList<>();
     KubernetesTarget target =
         real.target()
@@ -83,10 +88,11 @@ class KraftMigrationClusterTest {
         held.verify(Until.LIMIT).orThrow();
         assertThatThrownBy(held::delete).hasMessageContaining("it migrates to KRaft");
       }
+      interrupt(kraft, Phase.FINALIZATION, "restart", 1);
       target.deploy(kraft).close();
-      assertThat(restarts).as("each broker twice, each controller once").hasSize(2 * 2 + 3);
+      assertThat(restarts).as("each broker twice, each controller once").hasSize(2 * 2 + 1);
       assertThat(target.diff(kraft).changes()).isEmpty();
-      assertThat(real.client().pods().inNamespace(kraft.name()).list().getItems()).hasSize(2 + 3);
+      assertThat(real.client().pods().inNamespace(kraft.name()).list().getItems()).hasSize(2 + 1);
 
       try (KubernetesDeployment upgraded =
           target.deploy(cluster(kraft).kafka(brokers -> brokers.version("4.3.1")).build())) {
@@ -126,7 +132,7 @@ class KraftMigrationClusterTest {
             .inNamespaces(real.registerNamespace("kraft-tls-zk"), "kraft-tls")
             .secured(security -> security.user("billing", user -> user.produce("before")))
             .build();
-    ClusterSpec kraft = cluster(zookeeper).kraft(1).build();
+    ClusterSpec kraft = cluster(zookeeper).kraft(3).build();
     try (KubernetesDeployment kafka = real.target().deploy(zookeeper);
         Ledger ledger = Ledger.open(kafka)) {
       fill(kafka, "before");
@@ -140,7 +146,9 @@ class KraftMigrationClusterTest {
       try (KubernetesDeployment migrated = real.target().deploy(kraft)) {
         assertThat(real.client().secrets().inNamespace("kraft-tls-zk").list().getItems()).isEmpty();
         ledger.check();
-        migrated.delete();
+        migrated.verify(Until.LIMIT).orThrow();
+        kafka.delete();
+        assertThat(real.client().pods().inNamespace(kraft.name()).list().getItems()).isEmpty();
       }
       try (KubernetesDeployment again = real.target().deploy(kraft)) {
         ledger.check(again);

@@ -59,7 +59,7 @@ final class Alerts {
     List<Alert> alerts = new ArrayList<>();
     if (plan.workload(NodeRole.BROKER).flatMap(Alerts::metrics).isPresent()) {
       brokers(alerts);
-      keepers(alerts);
+      plan.workloads().forEach(workload -> keepers(workload, alerts));
       disks(alerts);
     }
     if (plan.monitoring()
@@ -121,8 +121,7 @@ final class Alerts {
    * Adds the alert for the ZooKeeper servers or controllers, unless the brokers are the
    * controllers.
    */
-  private void keepers(List<Alert> alerts) {
-    WorkloadPlan keepers = plan.workloads().get(0);
+  private void keepers(WorkloadPlan keepers, List<Alert> alerts) {
     if (keepers.role() == NodeRole.BROKER) {
       return;
     }

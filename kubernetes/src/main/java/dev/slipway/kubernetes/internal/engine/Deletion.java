@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -11,7 +13,10 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.PlaintextProber;
 import dev.slipway.kubernetes.internal.engine.DeletionPlan.Removal;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
+import dev.slipway.kubernetes.internal.observe.DeployedPlan;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
@@ -73,12 +78,7 @@ public final class Deletion {
 
   /** Deletes the cluster, and returns when its pods are gone. */
   public void run() {
-    if (!volumes && plan.spec().migration().isPresent()) {
-      throw new ApplyException(
-          "Cluster '"
-              + plan.name()
-              + "': it migrates to KRaft, so no later cluster could use its volumes; nothing was changed\n  fix: complete the migration or roll it back, or use deleteWithVolumes()");
-    }
+
     tracker.report("delete", plan.name() + (volumes ? " with its volumes" : ""));
     Changes done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests)));
     tracker.report(
@@ -125,6 +125,27 @@ public final class Deletion {
 
   private Changes delete(RequestExecutor requests, ClusterLease lease) {
     DeletionPlan running = observe(requests);
+    Optional<ClusterSpec> stored =
+        DeployedSpec.of(plan.name(), running.observed(), session.providers());
+    if (!volumes && stored.flatMap(ClusterSpec::migration).isPresent()) {
+      throw new ApplyException(
+          "Cluster '"
+              + plan.name()
+              + "': it migrates to KRaft, so no later cluster could use its volumes; nothing was changed\n  fix: complete the migration or roll it back, or use deleteWithVolumes()");
+    }
+    if (plan.controllers().isEmpty() && stored.flatMap(MigrationSpec::controllersOf).isPresent()) {
+      // A migration has added controllers since this plan was deployed.
+      return new Deletion(
+              session,
+              DeployedPlan.of(
+                      plan.name(),
+                      running.observed(),
+                      session.providers(),
+                      new FactsReader(session)::readDeployed)
+                  .orElseThrow(),
+              volumes)
+          .delete(requests, lease);
+    }
     Changes changes = running.changes();
     ListenerUpdater advertising = new ListenerUpdater(session, requests, tracker);
     if (!volumes || plan.quorum() instanceof QuorumPlan.Existing) {

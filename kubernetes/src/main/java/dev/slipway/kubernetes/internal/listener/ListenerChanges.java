@@ -74,13 +74,8 @@ public record ListenerChanges(
       return changed;
     }
     Map<String, BrokerListeners> files = BrokerConfigFiles.listeners(observed.light().toList());
-    if (files.values().stream()
-        .anyMatch(
-            file ->
-                file.protocols()
-                    .containsValue(
-                        "SSL"))) { // The last stage of a migration to plaintext restarts the
-      // brokers.
+    if (files.values().stream().anyMatch(file -> file.protocols().containsValue("SSL"))) {
+      // The last stage of a migration to plaintext restarts the brokers.
       return changed;
     }
     for (BrokerPlan broker : plan.brokers()) {

@@ -16,9 +16,12 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.render.OwnerObject;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +81,9 @@ public final class MigrationPlanner {
 
   private List<ClusterSpec> remaining(KraftMigration migration, KubernetesFacts facts) {
     ClusterSpec deployed = migration.deployed();
+    if (!migration.rollsBack() && isFinalized()) {
+      return List.of(migration.result());
+    }
     List<ClusterSpec> stages = new ArrayList<>(migration.stages());
     if (stages.size() > 1
         && completed.equals(MigrationSpec.phaseOf(deployed))
@@ -95,6 +101,17 @@ public final class MigrationPlanner {
       throw new InvalidPlanException(spec.name(), facts.target(), problems);
     }
     return stages;
+  }
+
+  private boolean isFinalized() {
+    ConfigMap owner =
+        target
+            .client()
+            .configMaps()
+            .inNamespace(spec.namespaces().kafka())
+            .withName(OwnerObject.name(spec.name()))
+            .get();
+    return owner != null && !DeploymentAnnotations.AnnotationKey.MIGRATED.of(owner).isEmpty();
   }
 
   private Optional<KraftMigration> migration(KubernetesFacts facts) {

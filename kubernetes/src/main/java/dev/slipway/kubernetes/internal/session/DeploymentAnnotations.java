@@ -68,6 +68,8 @@ public final class DeploymentAnnotations {
      */
     METADATA_LOST("slipway.dev/metadata-lost"),
 
+    /** A marker that a migration to KRaft is finalized, so that ZooKeeper may be gone. */
+    MIGRATED("slipway.dev/migrated-to-kraft"),
     /** The topics that got more replicas when brokers were added. */
     ADDED_REPLICAS("slipway.dev/added-replicas"),
 

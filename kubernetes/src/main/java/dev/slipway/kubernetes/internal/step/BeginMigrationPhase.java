@@ -7,11 +7,14 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -21,6 +24,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Stores the phase of a migration to KRaft before any node gets its files. Removes the controllers
@@ -57,6 +61,15 @@ public final class BeginMigrationPhase implements DeploymentStep {
                             + "': another deployment has changed the phase of its migration\n  fix: deploy again"));
     QuorumRemoval removal = new QuorumRemoval(context, stored);
     if (phase.isPresent()) {
+      if (phase.get() == Phase.CONTROLLER_REMOVAL) {
+        try (KubernetesAccess both =
+            new KubernetesAccess(
+                context.target(), Planner.adopt(stored, context.planner().facts(stored)))) {
+          new MetadataStores(both.plan(), both, TimeLimit.in(context.tracker().left()))
+              .awaitDualWrite();
+        }
+      }
+      rollout.requireLease();
       context
           .applier()
           .apply(
@@ -73,6 +86,8 @@ public final class BeginMigrationPhase implements DeploymentStep {
         removal.deleteVolumesOfControllers();
       }
     } else if (plan.clusterId().isPresent()) {
+      new DeploymentAnnotations(context.client(), plan)
+          .write(DeploymentAnnotations.AnnotationKey.MIGRATED, Set.of("true"));
       annotateClaims(rollout, plan.clusterId().get());
       removal.removeZooKeeper();
     }

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -183,13 +184,22 @@ public final class BrokerConfigurator {
 
   /** Makes the planned controllers the members of the quorum, if its members can change. */
   static void members(ClusterAdmin admin, ClusterPlan plan, ProgressTracker tracker) {
-    if (plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.canChange()) {
-      List<String> changed = admin.ensureMembers(kraft.voters(), tracker.left());
+    if (canChangeMembers(plan)) {
+      List<String> changed = admin.ensureMembers(plan.voters(), tracker.left());
       if (!changed.isEmpty()) {
         tracker.report(
-            "controllers", changed + "; the quorum has " + kraft.voters().size() + " members now");
+            "controllers", changed + "; the quorum has " + plan.voters().size() + " members now");
       }
     }
+  }
+
+  /** Checks whether the quorum is dynamic, and brokers forward the requests that change it. */
+  static boolean canChangeMembers(ClusterPlan plan) {
+    return plan.usesKraft(NodeRole.BROKER)
+        && plan.quorum()
+            .find(QuorumPlan.Kraft.class)
+            .filter(QuorumPlan.Kraft::canChange)
+            .isPresent();
   }
 
   private void ensureTopics(ClusterAdmin admin) {

@@ -5,7 +5,6 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
@@ -66,7 +65,9 @@ public record PreRestartActions(
   @Override
   public void beforeRestart(NodePlan node) {
     ClusterPlan plan = access.plan();
-    if (node instanceof BrokerPlan && plan.voters().isEmpty() && !plan.listenersChangeLive()) {
+    if (node instanceof BrokerPlan
+        && !plan.usesKraft(NodeRole.BROKER)
+        && !plan.listenersChangeLive()) {
       requests.run(
           () -> {
             try (ClusterAdmin admin = access.admin()) {
@@ -86,7 +87,7 @@ public record PreRestartActions(
    */
   private boolean areControllersMissing() {
     ClusterPlan plan = access.plan();
-    if (!(plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.canChange())) {
+    if (!BrokerConfigurator.canChangeMembers(plan)) {
       return false;
     }
     ControllerLook status = access.quorum(plan.voters(), ANSWER);

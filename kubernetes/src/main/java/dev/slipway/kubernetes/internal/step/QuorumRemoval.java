@@ -90,9 +90,8 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
     for (List<T> left = objects.list().getItems();
         !left.isEmpty();
         left = objects.list().getItems()) {
-      left.stream()
-          .filter(object -> !object.isMarkedForDeletion())
-          .forEach(object -> context.client().resource(object).delete());
+      // Kafka needs none of the data of these nodes, and has no controller during a rollback.
+      left.forEach(object -> context.client().resource(object).withGracePeriod(1).delete());
       if (!context.tracker().sleep(INTERVAL)) {
         throw new NotReadyException(
             "Cluster '"
