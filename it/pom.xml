@@ -15,6 +15,8 @@
 
   <properties>
     <surefire.forks>3</surefire.forks>
+    <!-- The longest class, CertificateRenewalTest, then starts early instead of running alone at the end. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
     <automatic.module.name>dev.slipway.it</automatic.module.name>
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

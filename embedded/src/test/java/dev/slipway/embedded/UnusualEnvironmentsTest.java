@@ -41,6 +41,7 @@ class UnusualEnvironmentsTest {
   private final List<String> javaOptions = new ArrayList<>();
 
   @Test
+  @Tag("repeat")
   void runsInFoldersWithSpecialCharacters(@TempDir Path temp) throws Exception {
     Path parent = Files.createDirectories(temp.resolve(SPECIAL_CHARACTERS + ";:&\nx"));
     Path runs = Files.createDirectory(parent.resolve("tmp"));

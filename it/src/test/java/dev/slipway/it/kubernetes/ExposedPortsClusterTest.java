@@ -52,6 +52,7 @@ class ExposedPortsClusterTest {
   }
 
   @Test
+  @Repeat
   void exposesZooKeeperJmxAndPrometheus() throws Exception {
     real.createNamespace(NAME);
     real.client()

@@ -133,6 +133,7 @@ class SpecCopyTest {
   }
 
   @Test
+  @Tag("repeat")
   void replacesOnlyTheAttributeThatIsSet() throws ReflectiveOperationException {
     Map<String, Integer> replaced = new HashMap<>();
     for (Class<?> type : values.keySet()) {

@@ -115,6 +115,7 @@ class SettingConflictsTest {
   }
 
   @Test
+  @Tag("repeat")
   void keepsValidZooKeeperSettingsValid() throws Exception {
     checkZooKeeperSettings(Target.EMBEDDED);
   }
