@@ -45,7 +45,7 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list, delete]
-# To enlarge volumes.
+# To enlarge volumes, and to migrate to KRaft.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, watch, patch]
