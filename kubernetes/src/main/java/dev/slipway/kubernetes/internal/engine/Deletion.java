@@ -78,7 +78,6 @@ public final class Deletion {
 
   /** Deletes the cluster, and returns when its pods are gone. */
   public void run() {
-
     tracker.report("delete", plan.name() + (volumes ? " with its volumes" : ""));
     Changes done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests)));
     tracker.report(
