@@ -165,17 +165,29 @@ class MigrationPlansTest {
                 .read(PlanJson.of(json).write(plan), plan.spec(), (node, key) -> Optional.empty())
                 .workloads())
         .isEqualTo(plan.workloads());
-    String configuration =
-        KubernetesRenderer.render(
-                plan,
-                ServerVersion.of("v1.36.0"),
-                ProviderSource.of(getClass().getClassLoader()),
-                Patches.none())
-            .objects(ConfigMap.class)
-            .map(ConfigMap::getData)
-            .toList()
-            .toString();
-    assertThat(configuration.contains("KafkaQuorumIncomplete"))
+
+    assertThat(configuration(plan).contains("KafkaQuorumIncomplete"))
         .isEqualTo(phase != Phase.CONTROLLER_REMOVAL);
+  }
+
+  @Test
+  void formatsControllersWithClusterIdThatLooksLikeOption() {
+    KubernetesFacts facts =
+        KubernetesFacts.builder().clusterId("-kU3OEVBNTcwNTJENDM2Qg").quorumMembers(3).build();
+
+    assertThat(configuration(Planner.plan(in(Phase.CONTROLLERS), facts)))
+        .contains("format --cluster-id=\"$id\"");
+  }
+
+  private String configuration(ClusterPlan plan) {
+    return KubernetesRenderer.render(
+            plan,
+            ServerVersion.of("v1.36.0"),
+            ProviderSource.of(getClass().getClassLoader()),
+            Patches.none())
+        .objects(ConfigMap.class)
+        .map(ConfigMap::getData)
+        .toList()
+        .toString();
   }
 }

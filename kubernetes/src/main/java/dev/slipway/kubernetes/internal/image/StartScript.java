@@ -176,6 +176,9 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
   static StartScript formatting(String id, String folder, Membership membership) {
     return new StartScript(
         FORMATTING
+            // An id from ZooKeeper may look like an option. Other scripts stay the same, since a
+            // change restarts their pods.
+            .replace("--cluster-id ", id.startsWith("-") ? "--cluster-id=" : "--cluster-id ")
             .replace(QUORUM, membership.quorum)
             .replace(MEMBERS, membership == Membership.FIXED ? "" : " \"${members[@]}\"")
             .replace(IDENTITY, membership.identity)
