@@ -108,6 +108,9 @@ class ClusterDirectoryTest {
         new ProcessBuilder("/bin/sh", "-c", "sleep 300 & echo $!; exec sleep 300").start();
     try (BufferedReader output = parent.inputReader()) {
       ProcessHandle child = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
+      // Until it is replaced, the shell collects its child.
+      Path program = Path.of("/proc/" + parent.pid() + "/comm");
+      Until.met(() -> Files.readString(program).startsWith("sleep"));
       ProcessIdentity recorded = ProcessIdentity.of(child);
       assertThat(recorded.is(child)).isTrue();
       Files.writeString(data.resolve(".slipway-processes"), recorded.line() + "\n");
