@@ -1,4 +1,5 @@
 # Servers of tests run for a minute or two. The JVM's second compiler and its bytecode verifier would take half of their processor time.
+# Huge pages save page faults. Kafka copies each PEM key into a key store in memory, whose encryption only takes time.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -21,7 +22,7 @@ spec:
         expression: >-
           Object{spec: Object.spec{containers: object.spec.containers.map(container, Object.spec.containers{
           name: container.name,
-          env: [Object.spec.containers.env{name: "JDK_JAVA_OPTIONS", value: "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"}]})}}
+          env: [Object.spec.containers.env{name: "JDK_JAVA_OPTIONS", value: "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UseTransparentHugePages -Dkeystore.pkcs12.keyPbeIterationCount=1"}]})}}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding

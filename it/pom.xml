@@ -15,8 +15,6 @@
 
   <properties>
     <surefire.forks>3</surefire.forks>
-    <!-- The longest class, CertificateRenewalTest, then starts early instead of running alone at the end. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
     <automatic.module.name>dev.slipway.it</automatic.module.name>
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -30,9 +28,10 @@
     <soak.seeds>50</soak.seeds>
     <!-- On a cluster, tests wait most of the time, so several run at once. With more than three,
          the probes of their clusters need most of the processor time. Classes that affect others
-         have @Isolated. -->
+         have @Isolated. The longest classes have @Order, so that none runs alone at the end. -->
     <tests.parallelism>3</tests.parallelism>
     <tests.at.once>
+      junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = concurrent
       junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -330,7 +329,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- What takes long comes first, or the last fork would keep the build waiting alone. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>alphabetical</runOrder>
           <!-- ZooKeeper's parser looks up every member; the hosts file avoids requests to a name server. -->
           <argLine>${surefire.argLine} -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties -Djdk.net.hosts.file=${project.basedir}/src/test/resources/hosts</argLine>
           <environmentVariables>

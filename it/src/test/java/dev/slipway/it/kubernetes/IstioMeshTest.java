@@ -48,6 +48,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("mesh")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(6)
 class IstioMeshTest {
   private static final String NAME = "istio-flagship";
   private static final String APPS = "istio-apps";

@@ -87,7 +87,7 @@ final class PodProcesses implements Deployment {
     Path script = Files.createDirectories(root.resolve("bin")).resolve(name);
     Files.writeString(
         script,
-        "#!/bin/bash\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -cp '%s' %s \"$@\"\n"
+        "#!/bin/bash\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx256m -cp '%s' %s \"$@\"\n"
             .formatted(
                 System.getProperty("java.home"), System.getProperty("java.class.path"), main));
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));

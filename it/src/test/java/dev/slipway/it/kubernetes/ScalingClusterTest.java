@@ -55,6 +55,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(4)
 class ScalingClusterTest {
   private static final String NAME = "scaled";
   private static final String TOPIC = "orders";

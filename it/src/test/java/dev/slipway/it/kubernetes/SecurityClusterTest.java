@@ -61,6 +61,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(3)
 class SecurityClusterTest {
   private static final String NAME = "secured";
   private static final ClusterSpec SPEC = SecuredClusters.withEachListener(NAME);

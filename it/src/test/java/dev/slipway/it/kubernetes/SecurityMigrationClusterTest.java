@@ -16,6 +16,7 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests that a running plaintext cluster becomes a secured one and back, while a client writes. */
 @Tag("cluster")
 @Tag("beside-mesh")
+@Order(5)
 class SecurityMigrationClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 
