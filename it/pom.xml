@@ -335,6 +335,8 @@
           <environmentVariables>
             <!-- Kubernetes sets this variable for brokers that advertise the address of their node. -->
             <SLIPWAY_MACHINE>192.0.2.7</SLIPWAY_MACHINE>
+            <!-- Without this folder, the sockets of reused clusters are where tests look for them. -->
+            <XDG_RUNTIME_DIR>${project.build.directory}/missing</XDG_RUNTIME_DIR>
           </environmentVariables>
           <systemPropertyVariables>
             <walk.steps>${walk.steps}</walk.steps>

@@ -163,7 +163,6 @@ class FailureReportTest {
           files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
         }
       }
-      Files.deleteIfExists(temp().resolve(KEPT));
     }
   }
 

@@ -30,11 +30,14 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -263,7 +266,9 @@ class BackupTest {
     try (RandomAccessFile part =
         new RandomAccessFile(another.resolve("records-000001.bin").toFile(), "rw")) {
       part.seek(1_000_000);
-      part.write(part.read() + 1);
+      int original = part.read();
+      part.seek(1_000_000);
+      part.write(original + 1);
     }
     assertThatThrownBy(() -> source.restore().from(another))
         .isInstanceOf(BackupException.class)
@@ -319,6 +324,18 @@ class BackupTest {
       producer.beginTransaction();
       send(producer, new ProducerRecord<>("states", text("stock"), text("6")));
       producer.commitTransaction();
+      // The marker of a commit is written after the call has returned.
+      TopicPartition stock = new TopicPartition("states", 0);
+      Until.met(
+          () ->
+              admin
+                      .listOffsets(
+                          Map.of(stock, OffsetSpec.latest()),
+                          new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                      .partitionResult(stock)
+                      .get()
+                      .offset()
+                  >= 4);
 
       assertThat(source.backup().to(another).records()).isEqualTo(95);
 

@@ -15,6 +15,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -369,6 +370,13 @@ class ReuseTest {
                           new ConfigEntry("log.retention.ms", "1000"), AlterConfigOp.OpType.SET))))
           .all()
           .get();
+      for (String id : List.of("0", "1")) {
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, id);
+        Until.met(
+            () ->
+                admin.describeConfigs(List.of(broker)).all().get().values().stream()
+                    .anyMatch(now -> "1000".equals(now.get("log.retention.ms").value())));
+      }
     }
 
     awaitDeleted(folder);
@@ -387,10 +395,18 @@ class ReuseTest {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(requireNonNull(cluster.getParent()), "*.note")) {
       for (Path file : files) {
-        notes.add(Files.readString(file));
+        notes.add(readNote(file));
       }
     }
     return notes;
+  }
+
+  private static String readNote(Path file) throws IOException {
+    try {
+      return Files.readString(file);
+    } catch (NoSuchFileException deletedByOtherRun) {
+      return "";
+    }
   }
 
   @Test
@@ -573,7 +589,7 @@ class ReuseTest {
   private static Path socket(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder.getParent())) {
       for (Path file : files.filter(file -> file.toString().endsWith(".note")).toList()) {
-        if (Files.readString(file).equals(folder.toString())) {
+        if (readNote(file).equals(folder.toString())) {
           return Path.of(file.toString().replace(".note", ".socket"));
         }
       }

@@ -106,8 +106,8 @@ class VerifyTest {
 
     List<VerificationReport> reports =
         List.of(
-                CompletableFuture.supplyAsync(kafka::verify),
-                CompletableFuture.supplyAsync(kafka::verify))
+                CompletableFuture.supplyAsync(() -> kafka.verify(Until.LIMIT)),
+                CompletableFuture.supplyAsync(() -> kafka.verify(Until.LIMIT)))
             .stream()
             .map(CompletableFuture::join)
             .toList();

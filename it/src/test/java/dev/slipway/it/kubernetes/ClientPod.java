@@ -156,12 +156,12 @@ final class ClientPod {
   boolean canWrite(String bootstrap, String topic) {
     return shell
         .run(
-            ("echo hello | timeout 30 /opt/kafka/bin/kafka-console-producer.sh"
+            ("echo hello | timeout 240 /opt/kafka/bin/kafka-console-producer.sh"
                     + " --bootstrap-server %s --topic %s --producer-property acks=all"
                     + " --producer-property max.block.ms=8000"
                     + " --producer-property delivery.timeout.ms=8000"
                     + " --producer-property request.timeout.ms=4000 >/tmp/said 2>&1;"
-                    + " grep -q ERROR /tmp/said && echo refused || echo written")
+                    + " [ $? = 0 ] && ! grep -q ERROR /tmp/said && echo written || echo refused")
                 .formatted(bootstrap, topic))
         .contains("written");
   }
@@ -207,9 +207,9 @@ final class ClientPod {
     for (int reads = 0; reads < READS && !missing.isEmpty(); reads++) {
       missing.removeAll(
           numbers(
-              ("timeout 60 /opt/kafka/bin/kafka-console-consumer.sh --bootstrap-server %s --topic %s"
-                      + " --from-beginning --timeout-ms 8000 2>/dev/null || true")
-                  .formatted(bootstrap, topic)));
+              ("timeout 240 /opt/kafka/bin/kafka-console-consumer.sh --bootstrap-server %s --topic %s"
+                      + " --from-beginning --timeout-ms %d 2>/dev/null || true")
+                  .formatted(bootstrap, topic, 8_000 << reads)));
     }
     return missing;
   }

@@ -11,8 +11,8 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -145,10 +145,11 @@ class ConcurrentDeploymentsClusterTest {
 
   /** Takes the lease away, as another process does when this one has been paused for too long. */
   private void takeLease() {
-    Lease lease = leases(NAME).get(0);
-    lease.getSpec().setHolderIdentity("a robber");
-    lease.getSpec().setRenewTime(ZonedDateTime.now(ZoneOffset.UTC).plusMinutes(1));
-    real.client().resource(lease).update();
+    // An update would conflict with a renewal.
+    real.client()
+        .resource(leases(NAME).get(0))
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"holderIdentity\":\"a robber\"}}");
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.manifest.Patches;
@@ -114,7 +115,7 @@ class FaultsClusterTest {
   }
 
   @Test
-  void failsEarlyForExceededQuota() {
+  void failsEarlyForExceededQuota() throws Exception {
     real.createNamespace("fault-quota");
     real.client()
         .resource(
@@ -128,6 +129,18 @@ class FaultsClusterTest {
                 .endSpec()
                 .build())
         .create();
+    // A quota applies once it has a status.
+    Until.met(
+        () -> {
+          var status =
+              real.client()
+                  .resourceQuotas()
+                  .inNamespace("fault-quota")
+                  .withName("no-pod")
+                  .require()
+                  .getStatus();
+          return status != null && status.getUsed().containsKey("pods");
+        });
     ClusterSpec spec =
         cluster("fault-quota").kraft().kafka(1).inExistingNamespace("fault-quota").build();
 

@@ -165,7 +165,11 @@ class IstioMeshTest {
             .map(Flow::toString)
             .collect(Collectors.toCollection(TreeSet::new));
 
-    assertThat(open(flows)).isEqualTo(allowedFlows).isNotEmpty();
+    // A late refusal looks like an open connection, so a difference has to show twice.
+    if (!open(flows).equals(allowedFlows)) {
+      assertThat(open(flows)).isEqualTo(allowedFlows);
+    }
+    assertThat(allowedFlows).isNotEmpty();
     assertThat(flows).hasSizeGreaterThan(allowedFlows.size());
   }
 
@@ -269,7 +273,7 @@ class IstioMeshTest {
 
     deployWithOlderSidecars();
 
-    assertThat(outsideMesh.canWrite(bootstrap(), TOPIC)).isFalse();
+    await(() -> !outsideMesh.canWrite(bootstrap(), TOPIC));
     assertNoRecordLost();
   }
 

@@ -57,7 +57,7 @@ class MeshMigrationClusterTest {
     ClusterSpec spec = spec("osm", 1, OSM.withoutPreflight());
     try (KubernetesDeployment kafka = real.target().deploy(spec)) {
       // Without proxies, pods outside the mesh can connect. Nothing else may fail.
-      assertThat(kafka.verify().failures())
+      assertThat(kafka.verify(Until.LIMIT).failures())
           .isNotEmpty()
           .extracting(ProbeResult::probe)
           .containsOnly("plaintext");

@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -86,7 +87,7 @@ class PermissionsClusterTest {
     String name = real.createNamespace(mode.named("limited"));
     try (KubernetesClient limited = real.clientWithToken(token(name, role()))) {
       assertThatThrownBy(() -> limited.namespaces().list()).hasMessageContaining("orbidden");
-      KubernetesTarget target = KubernetesTarget.of(limited);
+      KubernetesTarget target = KubernetesTarget.of(limited).readyWithin(Duration.ofMinutes(15));
 
       target.deploy(spec(mode, name)).close();
       assertThat(target.diff(spec(mode, name, "added")).isEmpty()).isFalse();

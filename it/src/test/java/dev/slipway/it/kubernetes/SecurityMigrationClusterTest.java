@@ -136,7 +136,10 @@ class SecurityMigrationClusterTest {
     return target.progress(
         event -> {
           begun.compareAndSet(false, event.message().startsWith("stage 2 "));
-          if (begun.get() && event.phase().equals("restart") && restarts.incrementAndGet() == 2) {
+          if (begun.get()
+              && event.phase().equals("restart")
+              && !event.message().contains(" waits: ")
+              && restarts.incrementAndGet() == 2) {
             throw new IllegalCallerException("killed");
           }
         });

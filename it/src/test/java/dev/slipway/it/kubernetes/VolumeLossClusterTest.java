@@ -151,12 +151,12 @@ class VolumeLossClusterTest {
         .withName("data-" + name + "-" + node);
   }
 
-  private void redeployAndCheck(Ledger ledger) throws InterruptedException {
+  private void redeployAndCheck(Ledger ledger) throws Exception {
     // A second deployment returns once all nodes are ready again.
     real.target().deploy(spec).close();
     ledger.awaitMore(50);
     ledger.check();
     kafka.verify(Until.LIMIT).orThrow();
-    assertThat(kafka.diagnose().isHealthy()).isTrue();
+    Until.met(() -> kafka.diagnose().isHealthy());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.it.embedded.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,9 @@ class ReleasedDataTest {
     try (Admin admin = Admin.create(kafka.clientSettings())) {
       assertThat(admin.listConsumerGroupOffsets("desk").partitionsToOffsetAndMetadata().get())
           .isEqualTo(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1, "a")));
+      // Brokers get restored ACLs and quotas after the controller, and in this order.
+      Until.met(
+          () -> !admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().isEmpty());
       assertThat(admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get())
           .containsExactly(
               Map.entry(

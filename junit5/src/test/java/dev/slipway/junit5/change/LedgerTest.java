@@ -8,10 +8,12 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.junit5.BreaksCluster;
 import dev.slipway.junit5.SlipwayCluster;
 import dev.slipway.junit5.Topic;
+import dev.slipway.junit5.Until;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -63,9 +65,16 @@ class LedgerTest {
   void reportsLostRecords() throws Exception {
     try (Ledger ledger = Ledger.open(kafka)) {
       ledger.awaitMore(100);
-      Map<TopicPartition, RecordsToDelete> first =
-          Map.of(new TopicPartition(topicOf(ledger), 0), RecordsToDelete.beforeOffset(1));
-      admin.deleteRecords(first).all().get();
+      TopicPartition first = new TopicPartition(topicOf(ledger), 0);
+      Until.met(
+          () ->
+              admin
+                      .listOffsets(Map.of(first, OffsetSpec.latest()))
+                      .partitionResult(first)
+                      .get()
+                      .offset()
+                  > 0);
+      admin.deleteRecords(Map.of(first, RecordsToDelete.beforeOffset(1))).all().get();
 
       assertThatThrownBy(ledger::check)
           .isInstanceOf(AssertionError.class)

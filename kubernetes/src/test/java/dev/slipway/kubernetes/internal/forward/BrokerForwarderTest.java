@@ -149,6 +149,8 @@ class BrokerForwarderTest {
   @Test
   void forwardsAdminRequestsToEachBroker() throws Exception {
     clients.createTopic("moved", 1);
+    // Each broker leads a partition of this topic, and gets the metadata of the former before.
+    clients.createTopic("after-moved", 3);
     try (Admin admin = clients.admin()) {
       List<ConfigResource> brokers = List.of(broker(0), broker(1), broker(2));
       assertThat(await(admin.describeConfigs(brokers).all())).hasSize(3);

@@ -11,6 +11,7 @@ import dev.slipway.kubernetes.internal.stream.Dialer;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -157,16 +158,22 @@ class ForwardingTest {
 
   @Test
   void connectsOnceBrokerIsAvailable() throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
-    try (PlainForwarder forwarder = PlainForwarder.open(new PodPort("late", port), dialer)) {
+    AtomicBoolean available = new AtomicBoolean();
+    Dialer refusing =
+        (node, port) -> {
+          if (!available.get()) {
+            throw new ConnectException("Connection refused");
+          }
+          return dialer.open(node, port);
+        };
+    try (ServerSocket late = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        PlainForwarder forwarder =
+            PlainForwarder.open(new PodPort("late", late.getLocalPort()), refusing)) {
       try (Socket early = connect(forwarder.endpoint())) {
         assertThat(isClosedWithoutResponse(early)).isTrue();
       }
-      try (ServerSocket late = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-          Socket client = connect(forwarder.endpoint());
+      available.set(true);
+      try (Socket client = connect(forwarder.endpoint());
           Socket accepted = late.accept()) {
         client.getOutputStream().write(5);
         assertThat(accepted.getInputStream().read()).isEqualTo(5);

@@ -7,6 +7,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ServerPlan;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,8 @@ class ZooKeeperQuorumStatusTest {
 
   @Test
   void reportsLeaderAndUnavailableServers() throws IOException {
-    try (ServerSocket leader =
+    try (Socket down = new Socket();
+        ServerSocket leader =
             startServer("Zookeeper version: 3.9.4\nMode: leader\nNode count: 5\n");
         ServerSocket notServing =
             startServer("This ZooKeeper instance is not currently serving requests\n")) {
@@ -32,7 +34,7 @@ class ZooKeeperQuorumStatusTest {
               2,
               endpointOf(notServing),
               3,
-              unusedEndpoint(),
+              unusedEndpoint(down),
               4,
               Optional.empty());
 
@@ -62,10 +64,9 @@ class ZooKeeperQuorumStatusTest {
     return Optional.of(new Endpoint("127.0.0.1", socket.getLocalPort()));
   }
 
-  private static Optional<Endpoint> unusedEndpoint() throws IOException {
-    try (ServerSocket unused = socket()) {
-      return endpointOf(unused);
-    }
+  private static Optional<Endpoint> unusedEndpoint(Socket holder) throws IOException {
+    holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    return Optional.of(new Endpoint("127.0.0.1", holder.getLocalPort()));
   }
 
   private static ServerSocket startServer(String response) throws IOException {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -167,12 +168,17 @@ final class ApiServer implements AutoCloseable {
             + "\n-----END PRIVATE KEY-----\n");
   }
 
+  /** Returns free ports below the range from which the system assigns ports. */
   private static int[] ports() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket one = new ServerSocket(0, 1, loopback);
-        ServerSocket two = new ServerSocket(0, 1, loopback);
-        ServerSocket three = new ServerSocket(0, 1, loopback)) {
-      return new int[] {one.getLocalPort(), two.getLocalPort(), three.getLocalPort()};
+    for (int first = 20_000 + 3 * (int) (ProcessHandle.current().pid() % 3_000); ; first += 3) {
+      try (ServerSocket one = new ServerSocket(first, 1, loopback);
+          ServerSocket two = new ServerSocket(first + 1, 1, loopback);
+          ServerSocket three = new ServerSocket(first + 2, 1, loopback)) {
+        return new int[] {one.getLocalPort(), two.getLocalPort(), three.getLocalPort()};
+      } catch (BindException inUse) {
+        // Tries the next ports.
+      }
     }
   }
 
