@@ -111,6 +111,7 @@ class KraftMigrationClusterTest {
     ClusterSpec zookeeper = withZooKeeper("kraft-back", 1, 2);
     try (KubernetesDeployment kafka = real.target().deploy(zookeeper);
         Ledger ledger = Ledger.open(kafka)) {
+      // Changes of quotas can time out while only some brokers have restarted for DUAL_WRITE.
       fill(kafka, "before");
       interrupt(cluster(zookeeper).kraft(1).build(), Phase.DUAL_WRITE, "restart", 2);
       assertRollsBack(zookeeper, "before");
