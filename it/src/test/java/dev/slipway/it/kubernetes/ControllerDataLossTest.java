@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,20 +45,19 @@ class ControllerDataLossTest {
 
   private PodProcesses kafka;
 
-  @RegisterExtension final NodeStateOnFailure report = new NodeStateOnFailure(() -> kafka);
+  @RegisterExtension final PodProcessesExtension pods = new PodProcessesExtension();
 
   @BeforeEach
   void start(@TempDir Path temp) throws Exception {
     kafka =
-        new PodProcesses(
+        pods.create(
             cluster("loss")
                 .kraft(
                     quorum ->
                         quorum.controllers(3).storage(persistent("1Gi")).settings(LONG_TIMEOUTS))
                 .kafka(brokers -> brokers.brokers(1).version("3.9.2").storage(persistent("1Gi")))
                 .build(),
-            temp,
-            FreePorts.base(5));
+            temp);
     for (int controller = 0; controller < 3; controller++) {
       kafka.start(name(controller));
     }
@@ -72,13 +70,6 @@ class ControllerDataLossTest {
     }
     // A deployment does the same once the quorum is ready.
     kafka.write("loss-controller", DataValidation.EXEMPT, "");
-  }
-
-  @AfterEach
-  void close() {
-    if (kafka != null) {
-      kafka.close();
-    }
   }
 
   private Admin admin() {

@@ -3,7 +3,6 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.it.embedded.FreePorts;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,23 +49,16 @@ class PausedControllerTest {
 
   private PodProcesses kafka;
 
-  @RegisterExtension final NodeStateOnFailure report = new NodeStateOnFailure(() -> kafka);
+  @RegisterExtension final PodProcessesExtension pods = new PodProcessesExtension();
 
   @BeforeEach
   void start(@TempDir Path temp) throws Exception {
-    kafka = new PodProcesses(SPEC, temp, FreePorts.base(5));
+    kafka = pods.create(SPEC, temp);
     kafka.override(LEADER, ELECTION_TIMEOUT, "3000");
     kafka.start(FOLLOWER);
     kafka.start(LEADER);
     kafka.start(BROKER);
     Until.met(() -> Files.readString(kafka.log(BROKER)).contains("Kafka Server started"));
-  }
-
-  @AfterEach
-  void close() {
-    if (kafka != null) {
-      kafka.close();
-    }
   }
 
   /** Tests a leader that is neither the first controller nor the address of the Service. */

@@ -1,5 +1,7 @@
 package dev.slipway.it.kubernetes;
 
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.it.embedded.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,29 +9,40 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Adds the state and the last events of each node of {@link PodProcesses} to the failure of a test.
- * The logs are deleted with the test's folder, and a build prints only the message of a failure at
- * its end.
+ * Ends the {@link PodProcesses} of a test, and adds the state and the last events of each node to a
+ * failure. The logs are deleted with the test's folder, and a build prints only the message of a
+ * failure at its end.
  */
-final class NodeStateOnFailure
-    implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
+final class PodProcessesExtension
+    implements AfterEachCallback,
+        TestExecutionExceptionHandler,
+        LifecycleMethodExecutionExceptionHandler {
   private static final Pattern EVENT =
       Pattern.compile("Completed transition|Kafka Server started| SEVERE |^\\S+(Error|Exception)");
   private static final int EVENTS = 3;
   private static final int WIDTH = 200;
 
-  private final Supplier<@Nullable PodProcesses> nodes;
+  private @Nullable PodProcesses nodes;
 
-  NodeStateOnFailure(Supplier<@Nullable PodProcesses> nodes) {
-    this.nodes = nodes;
+  /** Renders a cluster with up to three controllers, without starting a node. */
+  PodProcesses create(ClusterSpec spec, Path root) throws IOException {
+    nodes = new PodProcesses(spec, root, FreePorts.base(5));
+    return nodes;
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    if (nodes != null) {
+      nodes.close();
+    }
   }
 
   @Override
@@ -44,16 +57,21 @@ final class NodeStateOnFailure
     throw withState(failure);
   }
 
-  private Throwable withState(Throwable failure) throws IOException {
-    PodProcesses kafka = nodes.get();
-    if (kafka == null) {
+  /** Returns a failure with the state of the nodes, or the given one if that can't be read. */
+  Throwable withState(Throwable failure) {
+    if (nodes == null) {
       return failure;
     }
     List<String> lines =
         new ArrayList<>(List.of(failure + ", at " + LocalTime.now(ZoneId.systemDefault())));
-    for (var node : kafka.processes().entrySet()) {
-      lines.add(node.getKey() + ": " + state(node.getValue()));
-      lastEvents(kafka.log(node.getKey())).forEach(line -> lines.add("  " + shortened(line)));
+    try {
+      for (var node : nodes.processes().entrySet()) {
+        lines.add(node.getKey() + ": " + state(node.getValue()));
+        lastEvents(nodes.log(node.getKey())).forEach(line -> lines.add("  " + shortened(line)));
+      }
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+      return failure;
     }
     return new AssertionError(String.join("\n", lines), failure);
   }
