@@ -412,6 +412,8 @@
               <!-- Ignores the settings of developers and of CI systems for the reuse of test clusters. -->
               <XDG_CONFIG_HOME>${tests.cache}</XDG_CONFIG_HOME>
               <CI>false</CI>
+              <TF_BUILD>false</TF_BUILD>
+              <TEAMCITY_VERSION>false</TEAMCITY_VERSION>
             </environmentVariables>
             <systemPropertyVariables>
               <!-- Made in the background, it would come and go between tests that look for what is left

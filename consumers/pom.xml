@@ -103,6 +103,11 @@
           <mavenOpts>${surefire.argLine}</mavenOpts>
           <environmentVariables>
             <XDG_CACHE_HOME>${tests.cache}</XDG_CACHE_HOME>
+            <!-- Ignores the settings for the reuse of test clusters, as the tests of all modules do. -->
+            <XDG_CONFIG_HOME>${tests.cache}</XDG_CONFIG_HOME>
+            <CI>false</CI>
+            <TF_BUILD>false</TF_BUILD>
+            <TEAMCITY_VERSION>false</TEAMCITY_VERSION>
           </environmentVariables>
           <properties>
             <argLine>${surefire.argLine}</argLine>
