@@ -2,24 +2,24 @@ package dev.slipway.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.it.released.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests that programs which use the released API still compile and link. The text of that API is
  * frozen: no switch rewrites it.
  */
 class ReleasedApiTest {
-  private static final Path RELEASED = Path.of("src/test/resources/released/api");
-
-  @Test
-  void hasNoBreakingChange() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void hasNoBreakingChange(Release release) throws IOException {
     StringBuilder released = new StringBuilder();
-    for (Path file : files()) {
+    for (Path file : release.files("api")) {
       released.append(Files.readString(file));
     }
     StringBuilder present = new StringBuilder();
@@ -33,21 +33,17 @@ class ReleasedApiTest {
             "changes that break released programs (expected: none). Keep what was removed, mark it"
                 + " @Deprecated and let it call its replacement; make new methods of interfaces"
                 + " default methods. %s is not to be changed",
-            RELEASED)
+            release.resolve("api"))
         .isEmpty();
   }
 
-  @Test
-  void keepsEveryModule() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void keepsEveryModule(Release release) throws IOException {
     assertThat(PublishedModule.all())
         .extracting(module -> module.name() + ".txt")
-        .containsAll(files().stream().map(file -> file.getFileName().toString()).toList());
-  }
-
-  private static List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(RELEASED)) {
-      return files.sorted().toList();
-    }
+        .containsAll(
+            release.files("api").stream().map(file -> file.getFileName().toString()).toList());
   }
 
   @Test

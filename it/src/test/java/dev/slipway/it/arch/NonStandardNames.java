@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.slipway.it.released.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
  * same names.
  */
 final class NonStandardNames extends ArchCondition<JavaClass> {
-  private static final Path RELEASED_API = Path.of("src/test/resources/released/api");
-
   private static final Pattern WORDS =
       Pattern.compile(
           "\\b(allotment|ask|asked|audience|belongings|companion|conversation|crossing|door|entrance"
@@ -64,12 +63,12 @@ final class NonStandardNames extends ArchCondition<JavaClass> {
 
   private static Set<String> released() {
     Set<String> names = new HashSet<>(STORED);
-    try (Stream<Path> files = Files.list(RELEASED_API)) {
-      for (Path file : files.toList()) {
+    for (Path file : Release.FIRST.files("api")) {
+      try {
         names.addAll(List.of(Files.readString(file).split("\\W+")));
+      } catch (IOException e) {
+        throw new UncheckedIOException("file: " + file + " (expected: readable)", e);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException("folder: " + RELEASED_API + " (expected: readable)", e);
     }
     return names;
   }

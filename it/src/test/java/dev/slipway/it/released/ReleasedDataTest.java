@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.it.embedded.Until;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
  * permissions.
  */
 class ReleasedDataTest {
-  private static final Path FOLDER = Path.of("src/test/resources/released");
+  private static final AclBinding ACL =
+      new AclBinding(
+          new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+          new AccessControlEntry("User:ann", "*", AclOperation.READ, AclPermissionType.ALLOW));
 
   @TempDir private Path temp;
 
@@ -54,8 +59,40 @@ class ReleasedDataTest {
   }
 
   private void readDataFolder(ClusterSpec spec) throws Exception {
-    unpack(FOLDER.resolve("data").resolve(spec.name() + ".zip"));
+    unpack(Release.FIRST.resolve("data/" + spec.name() + ".zip"));
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().dataIn(temp).deploy(spec)) {
+      checkData(kafka);
+    }
+  }
+
+  @Test
+  void readsSecuredDataFolder() throws Exception {
+    unpack(Release.SECOND.resolve("data/safe.zip"));
+    try (EmbeddedDeployment kafka =
+        EmbeddedTarget.create().dataIn(temp).deploy(ReleasedSecuredSpecs.safe())) {
+      checkData(kafka);
+      SecuredClusters.assertWritesOnly("orders", kafka.clientSettingsAs("till", "client"));
+      SecuredClusters.assertWritesOnly("orders", kafka.clientSettingsAs("clerk", "scram"));
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void finalizesHeldMigration() throws Exception {
+    endHeldMigration(ReleasedSecuredSpecs.migratedDiary());
+  }
+
+  @Test
+  @Tag("thorough")
+  void rollsBackHeldMigration() throws Exception {
+    endHeldMigration(ReleasedSpecs.diary());
+  }
+
+  private void endHeldMigration(ClusterSpec goal) throws Exception {
+    unpack(Release.SECOND.resolve("data/held.zip"));
+    try (EmbeddedDeployment kafka =
+        EmbeddedTarget.create().readyWithin(Until.LIMIT).dataIn(temp).deploy(goal)) {
+      assertThat(kafka.plan().spec()).isEqualTo(goal);
       checkData(kafka);
     }
   }
@@ -63,7 +100,7 @@ class ReleasedDataTest {
   @Test
   void restoresBackup() throws Exception {
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(ReleasedSpecs.journal())) {
-      assertThat(kafka.restore().from(FOLDER.resolve("backup")).records()).isEqualTo(3);
+      assertThat(kafka.restore().from(Release.FIRST.resolve("backup")).records()).isEqualTo(3);
       checkData(kafka);
     }
   }
@@ -97,11 +134,11 @@ class ReleasedDataTest {
                   new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "ann")),
                   Map.of("producer_byte_rate", 1_000_000.0)));
       assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get())
-          .containsExactly(
-              new AclBinding(
-                  new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
-                  new AccessControlEntry(
-                      "User:ann", "*", AclOperation.READ, AclPermissionType.ALLOW)));
+          .filteredOn(
+              acl ->
+                  kafka.plan().spec().security().isEmpty()
+                      || acl.entry().principal().equals("User:ann"))
+          .containsExactly(ACL);
     }
   }
 

@@ -10,7 +10,6 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.QuorumPlan;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,6 +50,6 @@ class ReleasedPlansTest {
   }
 
   private static String document(String name) throws IOException {
-    return Files.readString(Path.of("src/test/resources/released/plans", name + ".json"));
+    return Files.readString(Release.FIRST.resolve("plans/" + name + ".json"));
   }
 }

@@ -8,7 +8,10 @@ import dev.slipway.core.model.SpecKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,43 +21,46 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that stored specifications keep their meaning and their text. */
 class ReleasedSpecsTest {
-  private static final Path FOLDER = Path.of("src/test/resources/released/specifications");
-
   /** The kinds that no stored specification has, since they are newer than the release. */
   private static final Set<String> NEWER_KINDS = Set.of();
 
   private final SpecJson json = SpecJson.create();
 
-  static Set<String> names() {
-    return ReleasedSpecs.all().keySet();
+  static Stream<Path> files() {
+    return Stream.of(Release.values()).flatMap(release -> release.files("specifications").stream());
+  }
+
+  private static Map<String, ClusterSpec> expected() {
+    Map<String, ClusterSpec> specs = new HashMap<>(ReleasedSpecs.all());
+    specs.putAll(ReleasedSecuredSpecs.all());
+    return specs;
+  }
+
+  private static String name(Path file) {
+    return file.getFileName().toString().replace(".json", "");
   }
 
   @ParameterizedTest
-  @MethodSource("names")
-  void keepsMeaningAndText(String name) throws IOException {
-    String document = Files.readString(FOLDER.resolve(name + ".json")).strip();
-    ClusterSpec expected = ReleasedSpecs.of(name);
+  @MethodSource("files")
+  void keepsMeaningAndText(Path file) throws IOException {
+    String document = Files.readString(file).strip();
+    ClusterSpec expected = Objects.requireNonNull(expected().get(name(file)));
 
     assertThat(json.read(document)).isEqualTo(expected);
     assertThat(json.write(expected)).isEqualTo(document);
   }
 
   @Test
-  void comparesEveryFile() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      assertThat(files)
-          .extracting(file -> file.getFileName().toString().replace(".json", ""))
-          .containsExactlyInAnyOrderElementsOf(names());
-    }
+  void comparesEverySpecification() {
+    assertThat(files().map(ReleasedSpecsTest::name))
+        .containsExactlyInAnyOrderElementsOf(expected().keySet());
   }
 
   @Test
   void coversEveryKind() throws IOException {
     StringBuilder documents = new StringBuilder();
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      for (Path file : files.toList()) {
-        documents.append(Files.readString(file));
-      }
+    for (Path file : files().toList()) {
+      documents.append(Files.readString(file));
     }
     List<String> kinds =
         ServiceLoader.load(SpecKind.class).stream().map(kind -> kind.get().kind()).toList();

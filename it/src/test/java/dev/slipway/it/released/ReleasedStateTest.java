@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * Tests that the stored state of a cluster on Kubernetes can be read and leads to the same nodes.
  */
 class ReleasedStateTest implements SecretSource {
-  private static final Path FILE = Path.of("src/test/resources/released/state/streams.yaml");
+  private static final Path FILE = Release.FIRST.resolve("state/streams.yaml");
 
   private static final ClusterSpec SPEC = ReleasedSpecs.streams();
 
