@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -12,7 +13,6 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -159,11 +159,7 @@ final class ConfigHashes {
     if (object instanceof ConfigMap map) {
       Stream.of(map.getData(), map.getBinaryData()).filter(Objects::nonNull).forEach(data::putAll);
     } else if (object instanceof Secret secret) {
-      Stream.of(secret.getData(), secret.getStringData())
-          .filter(Objects::nonNull)
-          .forEach(data::putAll);
-      data.replaceAll(
-          (file, text) -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
+      data.putAll(SecretData.texts(secret));
     }
     return data;
   }

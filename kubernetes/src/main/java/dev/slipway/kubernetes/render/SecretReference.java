@@ -3,12 +3,11 @@ package dev.slipway.kubernetes.render;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.kubernetes.internal.image.SecretData;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -39,17 +38,15 @@ sealed interface SecretReference {
     public Optional<String> value(SecretSource source) {
       return source
           .secret(namespace, secret)
-          .flatMap(found -> Optional.ofNullable(found.getData()))
+          .map(SecretData::texts)
           .flatMap(data -> Optional.ofNullable(data.get(file)))
           .flatMap(text -> Optional.ofNullable(properties(text).getProperty(setting)));
     }
 
-    private static Properties properties(String encoded) {
+    private static Properties properties(String text) {
       Properties properties = new Properties();
       try {
-        properties.load(
-            new StringReader(
-                new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8)));
+        properties.load(new StringReader(text));
       } catch (IOException | IllegalArgumentException malformed) {
         properties.clear();
       }

@@ -8,6 +8,7 @@ import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NodePortRange;
@@ -122,7 +123,7 @@ public final class Applier {
               named,
               before.isEmpty() ? "it was not applied by Slipway" : "its manifest has changed"));
     }
-    return FieldComparison.firstDifference(tree(wanted), tree(there.get()))
+    return FieldComparison.firstDifference(tree(SecretData.asStored(wanted)), tree(there.get()))
         .map(path -> new Change(Action.PATCH, named, path + " was changed outside Slipway"));
   }
 

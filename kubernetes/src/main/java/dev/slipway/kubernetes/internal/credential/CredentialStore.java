@@ -11,6 +11,7 @@ import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -284,16 +285,7 @@ public final class CredentialStore {
 
   /** Returns the decoded data of a Secret; empty if it is missing. */
   static Map<String, String> texts(@Nullable Secret secret) {
-    Map<String, String> texts = new HashMap<>();
-    if (secret != null && secret.getData() != null) {
-      secret
-          .getData()
-          .forEach(
-              (key, value) ->
-                  texts.put(
-                      key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
-    }
-    return texts;
+    return secret == null ? Map.of() : SecretData.texts(secret);
   }
 
   private Resource<Secret> secret(String name) {

@@ -8,8 +8,6 @@ import dev.slipway.core.plan.WorkloadPlan;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,15 +89,10 @@ public final class DataValidation {
     Map<String, String> files = Map.of();
     if (configuration instanceof ConfigMap map && map.getData() != null) {
       files = map.getData();
-    } else if (configuration instanceof Secret secret && secret.getData() != null) {
-      files = secret.getData();
+    } else if (configuration instanceof Secret secret) {
+      files = SecretData.texts(secret);
     }
     return Optional.ofNullable(files.get(EXEMPT))
-        .map(text -> configuration instanceof Secret ? decoded(text) : text)
         .map(text -> text.lines().collect(Collectors.toSet()));
-  }
-
-  private static String decoded(String text) {
-    return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
   }
 }

@@ -1,12 +1,11 @@
 package dev.slipway.kubernetes.internal.observe;
 
+import dev.slipway.kubernetes.internal.image.SecretData;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -49,13 +48,8 @@ public final class BrokerConfigFiles {
     Map<String, String> files = new TreeMap<>();
     if (object instanceof ConfigMap map && map.getData() != null) {
       files.putAll(map.getData());
-    } else if (object instanceof Secret secret && secret.getData() != null) {
-      secret
-          .getData()
-          .forEach(
-              (name, text) ->
-                  files.put(
-                      name, new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)));
+    } else if (object instanceof Secret secret) {
+      files.putAll(SecretData.texts(secret));
     }
     files.keySet().removeIf(name -> !name.endsWith(FILE));
     return files;
