@@ -104,8 +104,8 @@ public sealed interface ExposureNeeds {
 
   /**
    * Calls the method of {@code cases} for this variant and returns its result. Each variant has a
-   * method of its own there, so the compiler reports every implementation of {@link Cases} that
-   * doesn't handle a new variant. It doesn't report places that use {@code instanceof}.
+   * method of its own there. That of a variant from a later version is a default method, so
+   * existing implementations of {@link Cases} keep working.
    */
   <T> T match(Cases<T> cases);
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A step of a change. Steps are carried out in the order of their kinds. Each step detects which of
+ * A step of a change. {@link Changes#steps()} has the steps in order. Each step detects which of
  * its changes are already made, so an interrupted change continues with the first one that is
  * missing.
  *
@@ -35,7 +35,10 @@ public record Step(Kind kind, String subject, List<Change> changes) {
         + changes.stream().map(change -> "\n  " + change).collect(Collectors.joining());
   }
 
-  /** The kinds of steps, in the order in which they are carried out. */
+  /**
+   * The kinds of steps. The order of the constants has no meaning, and a change may have several
+   * steps of one kind.
+   */
   public enum Kind {
     /** Creates namespaces, before any object in them. */
     NAMESPACES("create namespaces", "does not affect running pods"),

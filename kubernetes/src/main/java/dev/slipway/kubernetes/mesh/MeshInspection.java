@@ -86,6 +86,13 @@ public final class MeshInspection {
     return report("mesh before the deployment of", mesh -> mesh.preflight(context, client));
   }
 
+  /**
+   * Checks the mesh for the problems that {@link #prepare} doesn't correct, and changes nothing.
+   */
+  public MeshReport beforePrepare(KubernetesClient client) {
+    return report("mesh before the deployment of", mesh -> mesh.beforePrepare(context, client));
+  }
+
   /** Changes the mesh's own configuration, if the options of the mesh request this. */
   public void prepare(KubernetesClient client) {
     bound.ifPresent(mesh -> mesh.prepare(client));
@@ -137,6 +144,10 @@ public final class MeshInspection {
 
     Stream<MeshFinding> preflight(RenderContext context, KubernetesClient client) {
       return renderer.preflight(mesh, context, client);
+    }
+
+    Stream<MeshFinding> beforePrepare(RenderContext context, KubernetesClient client) {
+      return renderer.beforePrepare(mesh, context, client);
     }
 
     void prepare(KubernetesClient client) {

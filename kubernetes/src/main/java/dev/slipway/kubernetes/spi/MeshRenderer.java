@@ -81,10 +81,28 @@ public interface MeshRenderer<M extends MeshSpec> extends Contributor<M> {
 
   /**
    * Changes the mesh's own configuration to the one that {@link #preflight} expects, if the options
-   * of the mesh request this. It is called before {@link #preflight}. If not overridden, it changes
-   * nothing.
+   * of the mesh request this. It is called when all checks of a deployment have passed and its
+   * Lease is held, and is followed by {@link #preflight}. If not overridden, it changes nothing.
    */
   default void prepare(M mesh, KubernetesClient client) {}
+
+  /**
+   * Returns the problems of {@link #preflight} that {@link #prepare} doesn't correct. They refuse a
+   * deployment before it changes anything. If not overridden, these are all problems if {@link
+   * #prepare} isn't overridden either, and otherwise none.
+   */
+  default Stream<MeshFinding> beforePrepare(
+      M mesh, RenderContext context, KubernetesClient client) {
+    return prepares() ? Stream.of() : preflight(mesh, context, client);
+  }
+
+  private boolean prepares() {
+    return Stream.of(getClass().getMethods())
+        .anyMatch(
+            method ->
+                method.getName().equals("prepare")
+                    && method.getDeclaringClass() != MeshRenderer.class);
+  }
 
   /**
    * Returns the problems of the cluster's pods once all of them run. A pod that is not part of the

@@ -25,7 +25,6 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.DeployContext;
-import dev.slipway.kubernetes.mesh.MeshInspection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -41,14 +40,14 @@ import java.util.stream.Collectors;
 /** Checks everything that must hold before the first change. Each error message contains a fix. */
 final class Preconditions {
   private final DeploymentPlanner planner;
-  private final TargetContext session;
+  private final TargetContext target;
   private final RequestExecutor requests;
   private final Applier applier;
   private final ProgressTracker tracker;
 
   Preconditions(DeployContext context) {
     this.planner = context.planner();
-    this.session = context.target();
+    this.target = context.target();
     this.requests = context.requests();
     this.applier = context.applier();
     this.tracker = context.tracker();
@@ -60,7 +59,7 @@ final class Preconditions {
    */
   void requirePorts(RenderedPlan rendered) {
     if (ListenerNeeds.of(planner.spec()).namedNodePorts().isEmpty()
-        || session.options().platform().nodePorts().isPresent()) {
+        || target.options().platform().nodePorts().isPresent()) {
       return;
     }
     Map<HasMetadata, String> outside = applier.portsOutOfRange(rendered.manifests().objects());
@@ -87,14 +86,14 @@ final class Preconditions {
         requirePermissions(
             rendered,
             RequiredPermissions.of(
-                rendered, new HashSet<>(PodNames.namespaces(rendered.plan())), session.version()));
+                rendered, new HashSet<>(PodNames.namespaces(rendered.plan())), target.version()));
       }
       throw e;
     }
   }
 
   private void requirePermissions(RenderedPlan rendered, Set<Permission> permissions) {
-    new RequiredPermissions(session.client(), requests).check(rendered.plan().name(), permissions);
+    new RequiredPermissions(target.client(), requests).check(rendered.plan().name(), permissions);
   }
 
   /**
@@ -102,7 +101,7 @@ final class Preconditions {
    * on it, and whether they are possible.
    */
   void requireKnown(Difference difference) {
-    DeployedSpec.requireReadable(planner.spec().name(), difference.observed(), session.providers());
+    DeployedSpec.requireReadable(planner.spec().name(), difference.observed(), target.providers());
   }
 
   /**
@@ -110,7 +109,7 @@ final class Preconditions {
    * the reason, so callers wait for their end first.
    */
   void requirePossible(Difference difference) {
-    DeployedSpec.of(planner.spec().name(), difference.observed(), session.providers())
+    DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers())
         .ifPresent(deployed -> SuspendedStatefulSets.check(difference, deployed));
     UnsupportedChanges.check(difference, planner.spec());
     RetainedVolumeCheck.check(difference.rendered(), difference.observed());
@@ -118,7 +117,7 @@ final class Preconditions {
     SecurityPlan.of(difference.rendered().plan())
         .ifPresent(
             security ->
-                new CredentialSources(session.client(), security)
+                new CredentialSources(target.client(), security)
                     .requirePossible(difference.observed()));
   }
 
@@ -152,7 +151,7 @@ final class Preconditions {
   private boolean lacksPermission(HasMetadata object, KubernetesClientException refusal) {
     return refusal.getCode() == HttpURLConnection.HTTP_FORBIDDEN
         && (ApiServerError.isForbidden(refusal)
-            || !RequiredPermissions.toApply(object).isGrantedTo(session.client()));
+            || !RequiredPermissions.toApply(object).isGrantedTo(target.client()));
   }
 
   /** Returns the changes in the form in which they can be applied before volumes are enlarged. */
@@ -169,8 +168,8 @@ final class Preconditions {
   void require(Difference difference) {
     requireKnown(difference);
     // Later steps need these providers. Without them, the change could not be completed.
-    session.admins();
-    session.verifier();
+    target.admins();
+    target.verifier();
     requireOwn(difference);
     requirePossible(difference);
     List<String> unused = RetainedVolumeCheck.unused(difference.rendered(), difference.observed());
@@ -187,20 +186,15 @@ final class Preconditions {
             difference.of(Kind.NAMESPACES).stream()
                 .map(namespace -> namespace.getMetadata().getName())
                 .collect(Collectors.toSet()),
-            session.version());
+            target.version());
     permissions.addAll(RequiredPermissions.toDelete(difference.leftovers()));
     VolumeExpansion expansion = difference.volumeExpansion();
     permissions.addAll(expansion.permissions());
     requirePermissions(difference.rendered(), permissions);
     requireClientNamespaces(difference);
-    expansion.dryRun(planner.spec().name(), session.client());
+    expansion.dryRun(planner.spec().name(), target.client());
     applier.dryRun(withoutExpansion(difference));
-    MeshInspection mesh = planner.mesh(difference.rendered());
-    mesh.prepare(session.client());
-    mesh.before(session.client())
-        .orThrow()
-        .findings()
-        .forEach(finding -> tracker.report("mesh", finding.toString()));
+    planner.mesh(difference.rendered()).beforePrepare(target.client()).orThrow();
   }
 
   /**

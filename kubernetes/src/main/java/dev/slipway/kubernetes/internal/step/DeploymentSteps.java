@@ -17,6 +17,7 @@ public final class DeploymentSteps {
   static final List<DeploymentStep> ALL =
       List.of(
           new CreateNamespaces(),
+          new PrepareMesh(),
           new DrainBrokers(),
           new AllowMixedMesh(),
           new ApplyServices(),

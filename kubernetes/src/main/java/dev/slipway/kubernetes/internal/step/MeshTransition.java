@@ -5,6 +5,8 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.MeshMigration;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.mesh.MeshInspection;
+import dev.slipway.kubernetes.mesh.MeshReport;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +17,13 @@ public final class MeshTransition {
 
   public MeshTransition(DeployContext context) {
     this.context = context;
+  }
+
+  /** Changes the mesh's own configuration if its options request this, and reports warnings. */
+  void prepare(RenderedPlan rendered) {
+    MeshInspection mesh = context.planner().mesh(rendered);
+    mesh.prepare(context.client());
+    report(mesh.before(context.client()));
   }
 
   /**
@@ -66,10 +75,11 @@ public final class MeshTransition {
 
   /** Checks that the pods are part of the mesh, and reports warnings. */
   public void check(RenderedPlan rendered) {
-    context
-        .planner()
-        .mesh(rendered)
-        .after(context.client())
+    report(context.planner().mesh(rendered).after(context.client()));
+  }
+
+  private void report(MeshReport report) {
+    report
         .orThrow()
         .findings()
         .forEach(finding -> context.tracker().report("mesh", finding.toString()));

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class DeploymentStepsTest {
-  /** A row of the table of steps: a class, then constants of {@code Step.Kind}. */
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| `[A-Z]+`");
+  /** A row of the table of steps: a class, then its constants of {@code Step.Kind}, if any. */
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| (`[A-Z]+`|\\|)");
 
   @Test
   void areDocumentedInOrder() throws IOException {

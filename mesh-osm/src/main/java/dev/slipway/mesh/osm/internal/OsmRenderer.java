@@ -128,6 +128,13 @@ public final class OsmRenderer implements MeshRenderer<OpenServiceMesh> {
   }
 
   @Override
+  public Stream<MeshFinding> beforePrepare(
+      OpenServiceMesh mesh, RenderContext context, KubernetesClient client) {
+    return preflight(mesh, context, client)
+        .filter(finding -> !(mesh.managesMeshConfig() && Preflight.isOfManagedField(finding)));
+  }
+
+  @Override
   public void prepare(OpenServiceMesh mesh, KubernetesClient client) {
     if (mesh.managesMeshConfig()) {
       new OsmStateReader(mesh, client).patchMeshConfig();

@@ -34,6 +34,9 @@ final class Preflight {
   /** The values of the annotation that enable sidecar injection. */
   private static final Set<String> INJECTED = Set.of("enabled", "true", "yes");
 
+  private static final String MANAGE =
+      "change it there, or use managingMeshConfig(); this affects the whole mesh";
+
   private final OpenServiceMesh mesh;
   private final OsmLabels metadata;
   private final OsmState observed;
@@ -66,6 +69,11 @@ final class Preflight {
     preflight.kinds();
     preflight.namespaces();
     return preflight.findings.stream();
+  }
+
+  /** Checks whether a finding is about a field that {@code managingMeshConfig()} sets. */
+  static boolean isOfManagedField(MeshFinding finding) {
+    return finding.fix().equals(MANAGE);
   }
 
   private boolean missing() {
@@ -157,7 +165,7 @@ final class Preflight {
             "MeshConfig " + mesh.controlPlane() + "/" + metadata.meshConfig() + ".spec." + field,
             value,
             expectation,
-            "change it there, or use managingMeshConfig(); this affects the whole mesh"));
+            MANAGE));
   }
 
   private void kinds() {
