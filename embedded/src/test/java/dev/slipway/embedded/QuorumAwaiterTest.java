@@ -13,9 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class QuorumAwaiterTest {
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "refuses no connection to a bound port")
   void reportsWhyServerDoesNotRespond() throws IOException {
     try (Socket notListening = new Socket()) {
       // The socket has the port but doesn't listen.

@@ -2,6 +2,7 @@ package dev.slipway.junit5;
 
 import dev.slipway.core.target.Deployment;
 import dev.slipway.junit5.internal.sharing.SharedCluster;
+import dev.slipway.junit5.internal.sharing.TopicDeletion;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -119,7 +120,7 @@ final class InjectedResources implements ExtensionContext.Store.CloseableResourc
   private Topic create(String label, Optional<TopicShape> shape) {
     TopicAdmin admin = new TopicAdmin(cluster.admin());
     Topic topic = admin.create(label.isEmpty() ? name : label + "-" + name, shape);
-    if (outlived) {
+    if (outlived && TopicDeletion.isSafeIn(deployment())) {
       deletions.push(() -> admin.delete(topic.name()));
     }
     return topic;

@@ -220,6 +220,7 @@ final class PemCertificateAuthority implements CertificateAuthority {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return text.toString();
+    // The writer uses the line ends of the system.
+    return text.toString().replace("\r\n", "\n");
   }
 }

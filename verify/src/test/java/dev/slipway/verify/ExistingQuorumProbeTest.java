@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +42,7 @@ class ExistingQuorumProbeTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "refuses no connection to a bound port")
   void isInconclusiveIfServerIsUnreachable() throws IOException {
     try (Socket unreachable = new Socket()) {
       // The socket has the port but doesn't listen.

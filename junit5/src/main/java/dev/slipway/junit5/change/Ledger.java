@@ -1,6 +1,7 @@
 package dev.slipway.junit5.change;
 
 import dev.slipway.core.target.Deployment;
+import dev.slipway.junit5.internal.sharing.TopicDeletion;
 import dev.slipway.verify.KafkaClients;
 import dev.slipway.verify.PartitionLeaders;
 import java.time.Duration;
@@ -60,12 +61,14 @@ public final class Ledger implements AutoCloseable {
 
   private final Map<String, Object> settings;
   private final String topic;
+  private final boolean deletesTopic;
   private final Thread writer;
   private final BitSet acknowledged = new BitSet();
   private @Nullable Exception refusal;
   private volatile boolean ended;
 
-  private Ledger(Map<String, Object> settings, String topic) {
+  private Ledger(Map<String, Object> settings, String topic, boolean deletesTopic) {
+    this.deletesTopic = deletesTopic;
     this.settings = settings;
     this.topic = topic;
     this.writer = new Thread(this::write, "slipway-ledger");
@@ -79,7 +82,7 @@ public final class Ledger implements AutoCloseable {
    */
   public static Ledger open(Deployment cluster) {
     String topic = "slipway-ledger-" + UUID.randomUUID();
-    Ledger ledger = new Ledger(cluster.clientSettings(), topic);
+    Ledger ledger = new Ledger(cluster.clientSettings(), topic, TopicDeletion.isSafeIn(cluster));
     ledger.administer(
         admin -> {
           admin
@@ -268,9 +271,11 @@ public final class Ledger implements AutoCloseable {
   public void close() {
     try {
       end();
-      administer(
-          admin ->
-              admin.deleteTopics(List.of(topic)).all().get(GONE.toSeconds(), TimeUnit.SECONDS));
+      if (deletesTopic) {
+        administer(
+            admin ->
+                admin.deleteTopics(List.of(topic)).all().get(GONE.toSeconds(), TimeUnit.SECONDS));
+      }
     } catch (IllegalStateException gone) {
       LOG.log(System.Logger.Level.DEBUG, "Topic " + topic + " was not deleted", gone);
     } catch (InterruptedException e) {

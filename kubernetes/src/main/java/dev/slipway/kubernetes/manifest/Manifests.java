@@ -179,7 +179,8 @@ public final class Manifests {
     if (!LINE_ENDS.matcher(yaml).find()) {
       return yaml;
     }
-    String json = serialization.convertValue(object, JsonNode.class).toPrettyString();
+    String json =
+        serialization.convertValue(object, JsonNode.class).toPrettyString().replace("\r\n", "\n");
     return "---\n"
         + LINE_ENDS
             .matcher(json)

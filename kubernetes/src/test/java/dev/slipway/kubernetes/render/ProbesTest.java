@@ -20,10 +20,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands of the probes by running them locally with bash. */
 @Timeout(300)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "runs a script of pods")
 class ProbesTest {
   private static final ServerVersion CURRENT_VERSION = ServerVersion.of("1.31");
   private static final Duration LIMIT = Duration.ofMinutes(3);

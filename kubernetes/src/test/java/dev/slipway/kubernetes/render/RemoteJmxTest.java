@@ -27,6 +27,8 @@ import javax.security.auth.login.LoginException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the files with the login for JMX, which bash writes and the classes of the JVM read. */
 @Timeout(300)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "runs a script of pods")
 class RemoteJmxTest {
   @TempDir private Path folder;
 

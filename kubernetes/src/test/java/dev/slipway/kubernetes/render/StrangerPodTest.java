@@ -27,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests the pod that connects to ports from outside the mesh. Its script runs locally with bash.
@@ -88,6 +90,7 @@ class StrangerPodTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "runs a script of pods")
   void distinguishesResponseSilenceAndRefusal() throws Exception {
     try (TestServer control = new TestServer(TestServer::close);
         TestServer server = new TestServer(socket -> send(socket, "Zookeeper version: 3.9.4\n"));

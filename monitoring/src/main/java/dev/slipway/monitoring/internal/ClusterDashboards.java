@@ -1,6 +1,8 @@
 package dev.slipway.monitoring.internal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.slipway.core.model.NamespacesSpec;
@@ -36,6 +38,8 @@ public final class ClusterDashboards {
         JsonMapper.builder()
             .enable(
                 SerializationFeature.INDENT_OUTPUT, SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .defaultPrettyPrinter(
+                new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")))
             .build();
     String namespace = plan.spec().namespaces().kafka();
     Map<String, String> files = new TreeMap<>();

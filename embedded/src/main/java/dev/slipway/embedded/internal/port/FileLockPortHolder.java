@@ -13,6 +13,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +59,14 @@ final class FileLockPortHolder implements PortReservations.Holding {
     if (held == null) {
       throw new PortTakenException(port, "another Slipway cluster", null);
     }
-    try (ServerSocket probe = new ServerSocket()) {
-      probe.bind(new InetSocketAddress(loopback(), port));
+    try {
+      // macOS binds an address although another program listens at all addresses.
+      for (InetSocketAddress address :
+          List.of(new InetSocketAddress(loopback(), port), new InetSocketAddress(port))) {
+        try (ServerSocket probe = new ServerSocket()) {
+          probe.bind(address);
+        }
+      }
       return held;
     } catch (BindException e) {
       held.release().close();

@@ -18,9 +18,10 @@ final class ClassPathOption {
 
   /**
    * The longest class path that is passed directly. Linux allows 128 KiB in one argument
-   * (execve(2)), Windows 32767 characters in all arguments.
+   * (execve(2)), Windows 32767 characters in all arguments, which have it twice when an archive is
+   * created.
    */
-  private static final int LONGEST = 24_000;
+  private static final int LONGEST = 15_000;
 
   private ClassPathOption() {}
 

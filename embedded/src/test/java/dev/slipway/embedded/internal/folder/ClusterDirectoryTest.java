@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterDirectoryTest {
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses /bin/sh")
   void cleansUpAfterKilledOwner(@TempDir Path temp) throws Exception {
     UserTempFolder parent = UserTempFolder.in(temp, "tester");
     try (OtherJvm owner = startFolderOwner(temp)) {
@@ -37,6 +39,7 @@ class ClusterDirectoryTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses /bin/sh")
   void keepsFoldersAndProcessesOfRunningOwners(@TempDir Path temp) throws Exception {
     UserTempFolder parent = UserTempFolder.in(temp, "tester");
     try (OtherJvm owner = startFolderOwner(temp);
@@ -58,6 +61,7 @@ class ClusterDirectoryTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses /bin/sh")
   void keepsProcessWithReusedPid(@TempDir Path temp) throws Exception {
     Path data = Files.createDirectories(temp.resolve("data"));
     Process otherProcess = new ProcessBuilder("/bin/sh", "-c", "exec sleep 300").start();
@@ -65,7 +69,7 @@ class ClusterDirectoryTest {
       ProcessIdentity identity = ProcessIdentity.of(otherProcess.toHandle());
       Files.writeString(
           data.resolve(".slipway-processes"),
-          new ProcessIdentity(identity.pid(), identity.started() - 1, identity.space()).line()
+          new ProcessIdentity(identity.pid(), identity.started() - 10_000, identity.space()).line()
               + "\n5 no\n"
               + new ProcessIdentity(identity.pid(), identity.started(), "pid:[1]/another-boot")
                   .line()
@@ -80,6 +84,7 @@ class ClusterDirectoryTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses /bin/sh")
   void killsRecordedProcess(@TempDir Path temp) throws Exception {
     Path data = Files.createDirectories(temp.resolve("data"));
     Process child = new ProcessBuilder("/bin/sh", "-c", "exec sleep 300").start();

@@ -20,6 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class PortReservationsTest {
@@ -31,6 +33,7 @@ class PortReservationsTest {
    * reserved for documentation (RFC 5737).
    */
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems reserve ports by file locks")
   void reportsReasonOfFailedReservation() {
     try (PortReservations ports = new PortReservations(new SocketPortHolder("192.0.2.1"))) {
       assertThatThrownBy(ports::any)

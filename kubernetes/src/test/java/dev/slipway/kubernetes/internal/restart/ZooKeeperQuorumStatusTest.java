@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class ZooKeeperQuorumStatusTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "refuses no connection to a bound port")
   void reportsLeaderAndUnavailableServers() throws IOException {
     try (Socket down = new Socket();
         ServerSocket leader =

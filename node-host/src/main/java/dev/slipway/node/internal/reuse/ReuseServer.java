@@ -15,6 +15,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -171,9 +172,11 @@ public final class ReuseServer {
 
   private static Optional<Object> identity(Path file) {
     try {
-      return Optional.ofNullable(
-          Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
-              .fileKey());
+      BasicFileAttributes attributes =
+          Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      // Files of Windows have no key.
+      return Optional.of(
+          Objects.requireNonNullElse(attributes.fileKey(), attributes.creationTime()));
     } catch (IOException gone) {
       return Optional.empty();
     }
