@@ -111,7 +111,7 @@ public final class ClusterExtension extends ClusterLifecycle {
    */
   @CheckReturnValue
   public ClusterExtension reused() {
-    return new ClusterExtension(request.left());
+    return new ClusterExtension(request.withReuse());
   }
 
   /**

@@ -114,7 +114,7 @@ record ClusterRequest(
     return new ClusterRequest(spec, target, oneProcessPerNode, sharing, true, reused, page);
   }
 
-  ClusterRequest left() {
+  ClusterRequest withReuse() {
     return new ClusterRequest(spec, target, oneProcessPerNode, sharing, keepOnFailure, true, page);
   }
 

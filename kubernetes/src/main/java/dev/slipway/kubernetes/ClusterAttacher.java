@@ -20,34 +20,34 @@ import org.slf4j.LoggerFactory;
 final class ClusterAttacher {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterAttacher.class);
 
-  private final TargetContext session;
+  private final TargetContext target;
 
-  ClusterAttacher(TargetContext session) {
-    this.session = session;
+  ClusterAttacher(TargetContext target) {
+    this.target = target;
   }
 
   KubernetesDeployment of(String name, String namespace) {
-    return new KubernetesDeployment(session, reaching(plan(name, namespace)));
+    return new KubernetesDeployment(target, reaching(plan(name, namespace)));
   }
 
   /** Reads the plan that was deployed last. */
   ClusterPlan plan(String name, String namespace) {
-    SecretSource secrets = new ClusterSecrets(session.client());
+    SecretSource secrets = new ClusterSecrets(target.client());
     ConfigMap owner =
-        session.client().configMaps().inNamespace(namespace).withName(OwnerObject.name(name)).get();
+        target.client().configMaps().inNamespace(namespace).withName(OwnerObject.name(name)).get();
     ClusterSpec spec =
         Optional.ofNullable(owner)
-            .flatMap(found -> OwnerObject.spec(found, session.providers().json(), secrets))
+            .flatMap(found -> OwnerObject.spec(found, target.providers().json(), secrets))
             .orElseThrow(() -> missing(name, namespace));
     return DeployedPlan.of(
-        owner, spec, session.providers(), secrets, new FactsReader(session)::readDeployed);
+        owner, spec, target.providers(), secrets, new FactsReader(target)::readDeployed);
   }
 
   /**
    * Falls back to free ports: another open deployment of this cluster may hold the configured ones.
    */
   private KubernetesAccess reaching(ClusterPlan plan) {
-    KubernetesAccess access = new KubernetesAccess(session, plan);
+    KubernetesAccess access = new KubernetesAccess(target, plan);
     try {
       access.openNamedPorts();
     } catch (InvalidPlanException e) {

@@ -21,13 +21,13 @@ import java.util.Optional;
  * Reads the status of a cluster from its pods and its Lease. It follows later deployments, also
  * those of other processes.
  */
-record ClusterStatusReader(TargetContext session, String cluster, String namespace) {
+record ClusterStatusReader(TargetContext target, String cluster, String namespace) {
 
   ClusterStatus read(Optional<VerificationReport> verification) {
-    ClusterPlan plan = new ClusterAttacher(session).plan(cluster, namespace);
+    ClusterPlan plan = new ClusterAttacher(target).plan(cluster, namespace);
     Map<String, Pod> pods = new HashMap<>();
     for (String one : PodNames.namespaces(plan)) {
-      session
+      target
           .client()
           .pods()
           .inNamespace(one)
@@ -40,16 +40,16 @@ record ClusterStatusReader(TargetContext session, String cluster, String namespa
     if (!PodNames.nodes(plan).stream()
         .map(pods::get)
         .allMatch(pod -> pod != null && PodHealth.isReady(pod))) {
-      try (KubernetesAccess access = new KubernetesAccess(session, plan)) {
-        ClusterDiagnoser.of(session.client(), access)
+      try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
+        ClusterDiagnoser.of(target.client(), access)
             .nodes()
             .forEach(failure -> problems.put(failure.node(), failure.reason()));
       }
     }
-    ClusterLease.HolderSteps steps = session.lease(plan, "").stepsOfHolder();
+    ClusterLease.HolderSteps steps = target.lease(plan, "").stepsOfHolder();
     return new ClusterStatus(
         plan,
-        ServerPod.of(session, plan).stream()
+        ServerPod.of(target, plan).stream()
             .map(
                 node ->
                     new NodeStatus(

@@ -50,17 +50,17 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesDeployment implements Deployment {
   private static final Duration VERIFY_LIMIT = Duration.ofSeconds(30);
 
-  private final TargetContext session;
+  private final TargetContext target;
   private final KubernetesAccess access;
   private final List<ServerPod> nodes;
   private @Nullable AddressFollower following;
   private final LazyPage page = new LazyPage();
   private volatile Optional<VerificationReport> lastVerification = Optional.empty();
 
-  KubernetesDeployment(TargetContext session, KubernetesAccess access) {
-    this.session = session;
+  KubernetesDeployment(TargetContext target, KubernetesAccess access) {
+    this.target = target;
     this.access = access;
-    this.nodes = ServerPod.of(session, access.plan());
+    this.nodes = ServerPod.of(target, access.plan());
   }
 
   @Override
@@ -144,15 +144,15 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   public Map<String, BigInteger> renewCertificates() {
     String purpose = "a renewal of certificates";
-    ProgressTracker tracker = session.begin();
-    try (ClusterLease lease = session.lease(plan(), purpose)) {
+    ProgressTracker tracker = target.begin();
+    try (ClusterLease lease = target.lease(plan(), purpose)) {
       lease.takeInTurn(tracker);
       lease.requireHeld(List.of(purpose));
       ClusterPlan deployed =
-          new ClusterAttacher(session)
+          new ClusterAttacher(target)
               .plan(plan().name(), PodNames.namespace(plan(), NodeRole.BROKER));
-      try (KubernetesAccess current = new KubernetesAccess(session, deployed)) {
-        return SecurityUpdater.of(session.client(), deployed, tracker)
+      try (KubernetesAccess current = new KubernetesAccess(target, deployed)) {
+        return SecurityUpdater.of(target.client(), deployed, tracker)
             .map(security -> security.renew(current))
             .orElseGet(Deployment.super::renewCertificates);
       }
@@ -193,7 +193,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   public synchronized KubernetesDeployment follow() {
     if (following == null) {
-      following = new AddressFollower(session, access);
+      following = new AddressFollower(target, access);
     }
     return this;
   }
@@ -283,7 +283,7 @@ public final class KubernetesDeployment implements Deployment {
 
   private List<Endpoint> addresses(EntrancePlan exposedPort) {
     try {
-      return access.entrance(exposedPort);
+      return access.exposedPortAddresses(exposedPort);
     } catch (IOException e) {
       throw new IllegalStateException(
           context() + exposedPort.name() + " of " + exposedPort.of() + ": " + e.getMessage(), e);
@@ -330,7 +330,7 @@ public final class KubernetesDeployment implements Deployment {
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
     Duration most = TimeLimit.positive("verification limit", limit);
-    VerificationReport report = session.verifier().verify(plan(), access, most);
+    VerificationReport report = target.verifier().verify(plan(), access, most);
     lastVerification = Optional.of(report);
     return report;
   }
@@ -338,8 +338,7 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   public ClusterPage page() {
     ClusterStatusReader status =
-        new ClusterStatusReader(
-            session, plan().name(), PodNames.namespace(plan(), NodeRole.BROKER));
+        new ClusterStatusReader(target, plan().name(), PodNames.namespace(plan(), NodeRole.BROKER));
     return page.get(this, () -> status.read(lastVerification));
   }
 
@@ -351,7 +350,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @CheckReturnValue
   public Diagnosis diagnose() {
-    return ClusterDiagnoser.of(session.client(), access);
+    return ClusterDiagnoser.of(target.client(), access);
   }
 
   /**
@@ -369,7 +368,7 @@ public final class KubernetesDeployment implements Deployment {
    *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-455%3A+Create+an+Administrative+API+for+Replica+Reassignment">KIP-455</a>
    */
   public void rebalance() {
-    Rebalancing.run(session, access);
+    Rebalancing.run(target, access);
   }
 
   /**
@@ -396,7 +395,7 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   public void delete() {
     close();
-    new Deletion(session, plan(), false).run();
+    new Deletion(target, plan(), false).run();
   }
 
   /**
@@ -411,7 +410,7 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   public void deleteWithVolumes() {
     close();
-    new Deletion(session, plan(), true).run();
+    new Deletion(target, plan(), true).run();
   }
 
   /**
@@ -421,7 +420,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @CheckReturnValue
   public Changes deletion() {
-    return new Deletion(session, plan(), false).changes();
+    return new Deletion(target, plan(), false).changes();
   }
 
   /**
@@ -431,7 +430,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @CheckReturnValue
   public Changes deletionWithVolumes() {
-    return new Deletion(session, plan(), true).changes();
+    return new Deletion(target, plan(), true).changes();
   }
 
   @Override
@@ -444,7 +443,7 @@ public final class KubernetesDeployment implements Deployment {
   public String closeAndKeep() {
     close();
     List<String> namespaces = PodNames.namespaces(plan());
-    namespaces.forEach(namespace -> TestNamespaces.release(session.client(), namespace));
+    namespaces.forEach(namespace -> TestNamespaces.release(target.client(), namespace));
     return "cluster '" + plan().name() + "' in namespaces " + namespaces;
   }
 

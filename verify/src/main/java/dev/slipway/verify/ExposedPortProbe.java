@@ -38,7 +38,7 @@ final class ExposedPortProbe {
     List<ProbeResult> results = new ArrayList<>();
     long begin = System.nanoTime();
     try {
-      List<Endpoint> addresses = access.entrance(exposedPort);
+      List<Endpoint> addresses = access.exposedPortAddresses(exposedPort);
       for (int i = 0; i < addresses.size(); i++) {
         results.add(answer(exposedPort.gates().get(i).pod(), addresses.get(i)));
       }

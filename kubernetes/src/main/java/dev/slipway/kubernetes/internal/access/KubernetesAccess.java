@@ -58,7 +58,7 @@ import java.util.OptionalInt;
 public final class KubernetesAccess implements Access, SecuredAccess, AutoCloseable {
   private static final Duration ANSWER = Duration.ofSeconds(3);
 
-  private final TargetContext session;
+  private final TargetContext target;
   private volatile ClusterPlan plan;
   private final Map<String, BrokerForwarder> listeners = new HashMap<>();
   private final Map<Integer, PlainForwarder> servers = new HashMap<>();
@@ -67,8 +67,8 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   private final Map<PodPort, PlainForwarder> forwarded = new HashMap<>();
   private boolean closed;
 
-  public KubernetesAccess(TargetContext session, ClusterPlan plan) {
-    this.session = session;
+  public KubernetesAccess(TargetContext target, ClusterPlan plan) {
+    this.target = target;
     this.plan = plan;
   }
 
@@ -84,7 +84,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
 
   /** Opens an admin client through the inter-broker listener. */
   public ClusterAdmin admin() {
-    return session.admins().open(endpoint(plan.interBrokerListener()));
+    return target.admins().open(endpoint(plan.interBrokerListener()));
   }
 
   /** Requests the status of the KRaft quorum from these controllers. */
@@ -119,14 +119,14 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     if (security.isEmpty()) {
       return Credentials.NONE;
     }
-    Credentials stored = new CredentialStore(session.client(), security.get()).read(user);
+    Credentials stored = new CredentialStore(target.client(), security.get()).read(user);
     return security.get().users().stream()
         .filter(planned -> planned.name().equals(user))
         .findFirst()
         .flatMap(UserPlan::serviceAccount)
         .map(
             account ->
-                new ServiceAccountTokens(session.client())
+                new ServiceAccountTokens(target.client())
                     .request(account, SecurityPlan.audience(plan.spec())))
         .map(token -> stored.with(Map.of(user + Credentials.TOKEN, token)))
         .orElse(stored);
@@ -180,7 +180,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     requireOpen();
     PlainForwarder opened =
         PlainForwarder.open(
-            found.get().target(), PortForwardDialer.of(session.client(), found.get().namespace()));
+            found.get().target(), PortForwardDialer.of(target.client(), found.get().namespace()));
     existing.put(server, opened);
     return opened.endpoint();
   }
@@ -188,7 +188,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   private Optional<InClusterAddress> find(Endpoint server) throws IOException {
     try {
       return InClusterAddress.find(
-          session.client(), server, PodNames.namespace(plan, NodeRole.BROKER));
+          target.client(), server, PodNames.namespace(plan, NodeRole.BROKER));
     } catch (KubernetesClientException e) {
       throw new IOException(
           "the pod behind it can't be looked up, which needs get of services and list of pods"
@@ -212,17 +212,17 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   }
 
   @Override
-  public Optional<Endpoint> metrics(MetricsTarget target) throws IOException {
-    int port = target.endpoint().port();
-    if (PodNames.nodes(plan).contains(target.name())) {
+  public Optional<Endpoint> metrics(MetricsTarget metrics) throws IOException {
+    int port = metrics.endpoint().port();
+    if (PodNames.nodes(plan).contains(metrics.name())) {
       return Optional.of(
           forwarded(
-              new PodPort(target.name(), port),
+              new PodPort(metrics.name(), port),
               0,
-              plan.workloadOf(target.name()).identity().namespace()));
+              plan.workloadOf(metrics.name()).identity().namespace()));
     }
     Optional<CompanionPlan> workload =
-        plan.companions().stream().filter(one -> one.name().equals(target.name())).findFirst();
+        plan.companions().stream().filter(one -> one.name().equals(metrics.name())).findFirst();
     return workload.isPresent() ? companion(workload.get()) : Optional.empty();
   }
 
@@ -233,11 +233,11 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   public Optional<Endpoint> companion(CompanionPlan workload) throws IOException {
     String namespace = workload.identity().namespace();
     try {
-      return session
+      return target
           .client()
           .pods()
           .inNamespace(namespace)
-          .withLabels(new RenderContext(plan, session.version()).selector(workload.party()))
+          .withLabels(new RenderContext(plan, target.version()).selector(workload.party()))
           .list()
           .getItems()
           .stream()
@@ -261,15 +261,15 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
             unopened -> {
               requireOpen();
               return PlainForwarder.open(
-                  port, here, PortForwardDialer.of(session.client(), namespace));
+                  port, here, PortForwardDialer.of(target.client(), namespace));
             })
         .endpoint();
   }
 
   @Override
-  public List<Endpoint> entrance(EntrancePlan exposedPort) throws IOException {
+  public List<Endpoint> exposedPortAddresses(EntrancePlan exposedPort) throws IOException {
     if (!exposedPort.needs().forwarded()) {
-      return new ExposedPortAddresses(session.client(), exposedPort, domain()).read();
+      return new ExposedPortAddresses(target.client(), exposedPort, domain()).read();
     }
     List<Endpoint> here = new ArrayList<>();
     for (EntrancePlan.Gate podPort : exposedPort.gates()) {
@@ -314,7 +314,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
    */
   @Override
   public List<Plaintext> plaintext(Duration limit) {
-    return plan.mesh().isEmpty() ? List.of() : new PlaintextProber(session, plan).probe(limit);
+    return plan.mesh().isEmpty() ? List.of() : new PlaintextProber(target, plan).probe(limit);
   }
 
   /**
@@ -346,7 +346,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
    * addresses aren't known yet are left out.
    */
   public Map<Integer, String> planned(ListenerPlan listener) {
-    AdvertisedAddresses addresses = AdvertisedAddresses.of(session.client(), plan, listener);
+    AdvertisedAddresses addresses = AdvertisedAddresses.of(target.client(), plan, listener);
     Map<Integer, String> planned = new HashMap<>();
     for (BrokerPlan broker : plan.brokers()) {
       Advertised advertised = broker.listener(listener.kafkaName()).advertised();
@@ -369,7 +369,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   public synchronized List<Endpoint> addresses(ListenerPlan listener) {
     if (listener.opensOutside()) {
       return plan.brokers().stream()
-          .map(AdvertisedAddresses.of(session.client(), plan, listener)::of)
+          .map(AdvertisedAddresses.of(target.client(), plan, listener)::of)
           .toList();
     }
     return listeners
@@ -468,7 +468,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   }
 
   private Dialer dialer(NodeRole role) {
-    return PortForwardDialer.of(session.client(), PodNames.namespace(plan, role));
+    return PortForwardDialer.of(target.client(), PodNames.namespace(plan, role));
   }
 
   private void requireOpen() {

@@ -35,14 +35,14 @@ public final class PlaintextProber {
   /** The part of the time limit that is reserved for reading the pod's log and deleting the pod. */
   private static final Duration AFTERWARDS = Duration.ofSeconds(1);
 
-  private final TargetContext session;
+  private final TargetContext target;
   private final KubernetesClient client;
   private final ClusterPlan plan;
   private final String namespace;
 
-  PlaintextProber(TargetContext session, ClusterPlan plan) {
-    this.session = session;
-    this.client = session.client();
+  PlaintextProber(TargetContext target, ClusterPlan plan) {
+    this.target = target;
+    this.client = target.client();
     this.plan = plan;
     this.namespace = PodNames.namespace(plan, NodeRole.BROKER);
   }
@@ -142,8 +142,7 @@ public final class PlaintextProber {
 
   private String output(List<Target> targets, Duration limit) {
     Pod wanted =
-        StrangerPod.render(
-            new RenderContext(plan, session.version()), session.providers(), targets);
+        StrangerPod.render(new RenderContext(plan, target.version()), target.providers(), targets);
     Pod made = client.resource(wanted).create();
     PodResource pod = client.pods().inNamespace(namespace).withName(made.getMetadata().getName());
     try {

@@ -59,12 +59,12 @@ public final class EnvironmentReader {
   }
 
   /** Returns the exposures that can be used for the brokers of a specification. */
-  public static WaysIn exposures(ClusterSpec spec, TargetContext session) {
+  public static WaysIn exposures(ClusterSpec spec, TargetContext target) {
     try (RequestExecutor requests = new RequestExecutor()) {
       ClusterEnvironment site =
-          new EnvironmentReader(session.client(), session.version(), requests)
+          new EnvironmentReader(target.client(), target.version(), requests)
               .site(spec.namespaces().kafka());
-      return new ExposureAdvisor(spec, site).exposures(session.providers().exposureWords());
+      return new ExposureAdvisor(spec, site).exposures(target.providers().exposureWords());
     }
   }
 

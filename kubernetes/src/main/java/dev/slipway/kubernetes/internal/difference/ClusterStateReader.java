@@ -22,16 +22,16 @@ import java.util.stream.Stream;
 
 /** Reads the state of a cluster and compares it with the plan. */
 public final class ClusterStateReader {
-  private final TargetContext session;
+  private final TargetContext target;
   private final RequestExecutor requests;
   private final Applier applier;
   private final Set<ServedKind> policyKinds;
 
-  public ClusterStateReader(TargetContext session, RequestExecutor requests, Applier applier) {
-    this.session = session;
+  public ClusterStateReader(TargetContext target, RequestExecutor requests, Applier applier) {
+    this.target = target;
     this.requests = requests;
     this.applier = applier;
-    this.policyKinds = session.providers().meshKinds().collect(Collectors.toSet());
+    this.policyKinds = target.providers().meshKinds().collect(Collectors.toSet());
   }
 
   /**
@@ -55,20 +55,18 @@ public final class ClusterStateReader {
     ClusterPlan plan = rendered.plan();
     ExistingObjects observed =
         ExistingObjects.read(
-            session.client(), requests, session.version(), plan.name(), PodNames.namespaces(plan));
+            target.client(), requests, target.version(), plan.name(), PodNames.namespaces(plan));
     Map<HasMetadata, Change> objects = applier.changes(rendered.manifests().objects(), observed);
     return new Difference(
         rendered,
         observed,
         objects,
-        Scaling.of(rendered, observed, session.providers()),
+        Scaling.of(rendered, observed, target.providers()),
         PrunableObjects.of(
             rendered,
             observed,
             contributed(plan, observed),
-            session.options().transition().discard()
-                ? UnusedVolumes.of(plan, observed)
-                : List.of()),
+            target.options().transition().discard() ? UnusedVolumes.of(plan, observed) : List.of()),
         OutdatedPods.of(rendered, Difference.pods(observed), observed),
         migratesMesh.test(observed),
         policyKinds,
@@ -81,13 +79,13 @@ public final class ClusterStateReader {
    */
   public List<HasMetadata> contributed(ClusterPlan plan, ExistingObjects observed) {
     return ContributedObjects.read(
-        session.providers(),
-        session.client(),
+        target.providers(),
+        target.client(),
         plan.name(),
         PodNames.namespaces(plan),
         Stream.concat(
                 Stream.of(plan.spec()),
-                DeployedSpec.of(plan.name(), observed, session.providers()).stream())
+                DeployedSpec.of(plan.name(), observed, target.providers()).stream())
             .toList());
   }
 }

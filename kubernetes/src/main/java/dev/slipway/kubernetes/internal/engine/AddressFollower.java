@@ -42,7 +42,7 @@ public final class AddressFollower implements AutoCloseable {
 
   private static final Duration END = Duration.ofSeconds(2);
 
-  private final TargetContext session;
+  private final TargetContext target;
   private final KubernetesAccess access;
   private final Semaphore changes = new Semaphore(0);
   private final AddressWatch watch;
@@ -50,10 +50,10 @@ public final class AddressFollower implements AutoCloseable {
   private volatile boolean closed;
 
   /** Starts to follow, beginning with changes that have already happened. */
-  public AddressFollower(TargetContext session, KubernetesAccess access) {
-    this.session = session;
+  public AddressFollower(TargetContext target, KubernetesAccess access) {
+    this.target = target;
     this.access = access;
-    this.watch = AddressWatch.open(session.client(), access.plan(), changes::release);
+    this.watch = AddressWatch.open(target.client(), access.plan(), changes::release);
     this.follower = new Thread(this::run, "slipway-follow-" + access.plan().name());
     follower.setDaemon(true);
     follower.start();
@@ -76,7 +76,7 @@ public final class AddressFollower implements AutoCloseable {
 
   /** Updates the brokers once, and returns whether nothing is left to do until the next change. */
   private boolean attempt() throws InterruptedException {
-    ProgressTracker tracker = new ProgressTracker(ATTEMPT, session.options().progress());
+    ProgressTracker tracker = new ProgressTracker(ATTEMPT, target.options().progress());
     try (RequestExecutor requests = new RequestExecutor()) {
       follow(requests, tracker);
       return true;
@@ -96,14 +96,14 @@ public final class AddressFollower implements AutoCloseable {
   private void follow(RequestExecutor requests, ProgressTracker tracker) {
     Optional<ClusterSpec> spec =
         DeployedSpec.read(
-            session, access.plan().name(), PodNames.namespace(access.plan(), NodeRole.BROKER));
+            target, access.plan().name(), PodNames.namespace(access.plan(), NodeRole.BROKER));
     if (spec.isEmpty()) {
       return;
     }
-    Applier applier = new Applier(session.client(), requests, tracker, session.options().force());
-    ClusterStateReader observation = new ClusterStateReader(session, requests, applier);
-    ListenerUpdater advertising = new ListenerUpdater(session, requests, tracker);
-    RenderedPlan wanted = new DeploymentPlanner(spec.get(), session).first().rendered();
+    Applier applier = new Applier(target.client(), requests, tracker, target.options().force());
+    ClusterStateReader observation = new ClusterStateReader(target, requests, applier);
+    ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
+    RenderedPlan wanted = new DeploymentPlanner(spec.get(), target).first().rendered();
     Difference difference = observation.read(wanted);
     Changes changes = DeploymentSteps.changes(difference);
     if (wanted.plan().awaitsAddresses()) {
@@ -122,7 +122,7 @@ public final class AddressFollower implements AutoCloseable {
       tracker.report("follow", "not only addresses have changed; deploy to apply the changes");
       return;
     }
-    ClusterLease lease = session.lease(wanted.plan(), ClusterDeployer.purpose(wanted));
+    ClusterLease lease = target.lease(wanted.plan(), ClusterDeployer.purpose(wanted));
     if (lease.awaitOthers(tracker)) {
       follow(requests, tracker);
       return;
@@ -158,7 +158,7 @@ public final class AddressFollower implements AutoCloseable {
       forAll(access, work);
       return;
     }
-    try (KubernetesAccess anew = new KubernetesAccess(session, now)) {
+    try (KubernetesAccess anew = new KubernetesAccess(target, now)) {
       forAll(anew, work);
     }
   }

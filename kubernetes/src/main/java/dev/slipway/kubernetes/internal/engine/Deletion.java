@@ -57,16 +57,16 @@ public final class Deletion {
   private static final String PURPOSE = "the deletion";
   private static final String INTERRUPTED = "the deletion was interrupted";
 
-  private final TargetContext session;
+  private final TargetContext target;
   private final KubernetesClient client;
   private final ProgressTracker tracker;
   private final ClusterPlan plan;
   private final boolean volumes;
 
-  public Deletion(TargetContext session, ClusterPlan plan, boolean volumes) {
-    this.session = session;
-    this.client = session.client();
-    this.tracker = session.begin();
+  public Deletion(TargetContext target, ClusterPlan plan, boolean volumes) {
+    this.target = target;
+    this.client = target.client();
+    this.tracker = target.begin();
     this.plan = plan;
     this.volumes = volumes;
   }
@@ -100,7 +100,7 @@ public final class Deletion {
   }
 
   private Changes attempt(RequestExecutor requests) {
-    try (ClusterLease lease = session.lease(plan, PURPOSE)) {
+    try (ClusterLease lease = target.lease(plan, PURPOSE)) {
       take(lease);
       return delete(requests, lease);
     }
@@ -125,7 +125,7 @@ public final class Deletion {
   private Changes delete(RequestExecutor requests, ClusterLease lease) {
     DeletionPlan running = observe(requests);
     Optional<ClusterSpec> stored =
-        DeployedSpec.of(plan.name(), running.observed(), session.providers());
+        DeployedSpec.of(plan.name(), running.observed(), target.providers());
     if (!volumes && stored.flatMap(ClusterSpec::migration).isPresent()) {
       throw new ApplyException(
           "Cluster '"
@@ -135,18 +135,18 @@ public final class Deletion {
     if (plan.controllers().isEmpty() && stored.flatMap(MigrationSpec::controllersOf).isPresent()) {
       // A migration has added controllers since this plan was deployed.
       return new Deletion(
-              session,
+              target,
               DeployedPlan.of(
                       plan.name(),
                       running.observed(),
-                      session.providers(),
-                      new FactsReader(session)::readDeployed)
+                      target.providers(),
+                      new FactsReader(target)::readDeployed)
                   .orElseThrow(),
               volumes)
           .delete(requests, lease);
     }
     Changes changes = running.changes();
-    ListenerUpdater advertising = new ListenerUpdater(session, requests, tracker);
+    ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
     if (!volumes || plan.quorum() instanceof QuorumPlan.Existing) {
       advertising.unthrottle(plan);
     }
@@ -190,10 +190,10 @@ public final class Deletion {
     List<HasMetadata> others = new ArrayList<>(PlaintextProber.left(client, plan));
     others.addAll(
         ContributedObjects.read(
-            session.providers(), client, plan.name(), namespaces, List.of(plan.spec())));
+            target.providers(), client, plan.name(), namespaces, List.of(plan.spec())));
     return new DeletionPlan(
         plan,
-        ExistingObjects.read(client, requests, session.version(), plan.name(), namespaces),
+        ExistingObjects.read(client, requests, target.version(), plan.name(), namespaces),
         others,
         namespaces.stream().flatMap(namespace -> made(namespace).stream()).toList(),
         volumes);

@@ -40,16 +40,16 @@ public final class ServerPod implements ClusterNode {
   }
 
   /** Returns all nodes of a cluster, workload by workload. */
-  public static List<ServerPod> of(TargetContext session, ClusterPlan plan) {
+  public static List<ServerPod> of(TargetContext target, ClusterPlan plan) {
     return plan.workloads().stream()
         .flatMap(
             workload -> {
-              StoppedPods stopped = new StoppedPods(session, plan, workload);
+              StoppedPods stopped = new StoppedPods(target, plan, workload);
               return workload.nodes().stream()
                   .map(
                       node ->
                           new ServerPod(
-                              session.client(), stopped, workload, node.name(), node.id()));
+                              target.client(), stopped, workload, node.name(), node.id()));
             })
         .toList();
   }

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 final class StoppedPods {
   private static final String PURPOSE = "nodes stopped and started";
 
-  private final TargetContext session;
+  private final TargetContext target;
   private final ClusterPlan plan;
   private final ExemptNodes exempt;
   private final KubernetesClient client;
@@ -69,10 +69,10 @@ final class StoppedPods {
   private @Nullable StatefulSet withheld;
   private String deployed = "";
 
-  StoppedPods(TargetContext session, ClusterPlan plan, WorkloadPlan workload) {
-    this.session = session;
+  StoppedPods(TargetContext target, ClusterPlan plan, WorkloadPlan workload) {
+    this.target = target;
     this.plan = plan;
-    this.client = session.client();
+    this.client = target.client();
     this.exempt = new ExemptNodes(client, workload);
     this.namespace = workload.identity().namespace();
     this.name = workload.name();
@@ -146,8 +146,8 @@ final class StoppedPods {
    *     this one is killed
    */
   private void alone(String step, Consumer<ProgressTracker> change) {
-    ProgressTracker tracker = session.begin();
-    try (ClusterLease lease = session.lease(plan, PURPOSE)) {
+    ProgressTracker tracker = target.begin();
+    try (ClusterLease lease = target.lease(plan, PURPOSE)) {
       lease.keep(List.of(step));
       lease.takeInTurn(tracker);
       if (set().get() != null) {

@@ -57,10 +57,9 @@ public final class DeployedSpec {
   }
 
   /** Reads the specification from the API server, with the secrets that the account may read. */
-  public static Optional<ClusterSpec> read(
-      TargetContext session, String cluster, String namespace) {
+  public static Optional<ClusterSpec> read(TargetContext target, String cluster, String namespace) {
     return Optional.ofNullable(
-            session
+            target
                 .client()
                 .configMaps()
                 .inNamespace(namespace)
@@ -69,7 +68,7 @@ public final class DeployedSpec {
         .flatMap(
             owner ->
                 OwnerObject.spec(
-                    owner, session.providers().json(), new ClusterSecrets(session.client())));
+                    owner, target.providers().json(), new ClusterSecrets(target.client())));
   }
 
   static Optional<ConfigMap> owner(String cluster, Stream<ConfigMap> kept) {

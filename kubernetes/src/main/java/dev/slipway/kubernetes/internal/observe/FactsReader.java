@@ -38,10 +38,10 @@ public final class FactsReader {
   private final PlatformOptions options;
   private final ClusterIds ids;
 
-  public FactsReader(TargetContext session) {
-    this.client = session.client();
-    this.providers = session.providers();
-    this.options = session.options().platform();
+  public FactsReader(TargetContext target) {
+    this.client = target.client();
+    this.providers = target.providers();
+    this.options = target.options().platform();
     this.ids = new ClusterIds(client);
   }
 

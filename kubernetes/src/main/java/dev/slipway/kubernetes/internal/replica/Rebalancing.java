@@ -32,10 +32,10 @@ public final class Rebalancing {
   }
 
   /** Moves the partitions, and returns when all replicas are in sync. */
-  public static void run(TargetContext session, KubernetesAccess access) {
+  public static void run(TargetContext target, KubernetesAccess access) {
     Rebalancing rebalancing =
-        new Rebalancing(access, session.begin(), ReplicationThrottle.of(session, access.plan()));
-    try (ClusterLease lease = session.lease(access.plan(), PURPOSE);
+        new Rebalancing(access, target.begin(), ReplicationThrottle.of(target, access.plan()));
+    try (ClusterLease lease = target.lease(access.plan(), PURPOSE);
         RequestExecutor requests = new RequestExecutor()) {
       lease.takeInTurn(rebalancing.tracker);
       lease.requireHeld(List.of(PURPOSE));

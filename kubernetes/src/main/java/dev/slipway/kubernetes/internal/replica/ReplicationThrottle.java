@@ -24,10 +24,10 @@ import java.util.function.IntConsumer;
  */
 public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnotations notes) {
   /** Returns the throttle that is configured for the target. */
-  public static ReplicationThrottle of(TargetContext session, ClusterPlan plan) {
+  public static ReplicationThrottle of(TargetContext target, ClusterPlan plan) {
     return new ReplicationThrottle(
-        session.options().transition().replicationRate(),
-        new DeploymentAnnotations(session.client(), plan));
+        target.options().transition().replicationRate(),
+        new DeploymentAnnotations(target.client(), plan));
   }
 
   /**

@@ -18,7 +18,7 @@ public final class Ownership {
    */
   public static final String APPLIED = "slipway.dev/applied";
 
-  private static final Set<String> CONFLICT_MESSAGE =
+  private static final Set<String> OWNER_LABELS =
       Set.of(Labels.CLUSTER, Labels.ALIAS_OF, Labels.ALIAS_HOME);
 
   private Ownership() {}
@@ -70,7 +70,7 @@ public final class Ownership {
     Map<String, String> owner = new HashMap<>();
     if (object.getMetadata().getLabels() != null) {
       owner.putAll(object.getMetadata().getLabels());
-      owner.keySet().retainAll(CONFLICT_MESSAGE);
+      owner.keySet().retainAll(OWNER_LABELS);
     }
     return owner;
   }

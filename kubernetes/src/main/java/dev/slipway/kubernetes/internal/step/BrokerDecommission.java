@@ -41,7 +41,7 @@ public final class BrokerDecommission {
   private final ClusterPlan there;
   private final ClusterPlan next;
   private final Scaling scaling;
-  private final TargetContext session;
+  private final TargetContext target;
   private final RequestExecutor requests;
   private final ProgressTracker tracker;
   private final ReplicationThrottle throttle;
@@ -52,17 +52,17 @@ public final class BrokerDecommission {
       ClusterPlan next,
       Scaling scaling,
       boolean losesRecords,
-      TargetContext session,
+      TargetContext target,
       RequestExecutor requests,
       ProgressTracker tracker) {
     this.there = there;
     this.next = next;
     this.scaling = scaling;
     this.losesRecords = losesRecords;
-    this.session = session;
+    this.target = target;
     this.requests = requests;
     this.tracker = tracker;
-    this.throttle = ReplicationThrottle.of(session, there);
+    this.throttle = ReplicationThrottle.of(target, there);
   }
 
   /**
@@ -357,7 +357,7 @@ public final class BrokerDecommission {
     }
     requests.run(
         () -> {
-          try (KubernetesAccess access = new KubernetesAccess(session, there);
+          try (KubernetesAccess access = new KubernetesAccess(target, there);
               ClusterAdmin admin = access.admin()) {
             work.accept(admin);
           } catch (IllegalStateException | IllegalArgumentException e) {

@@ -32,19 +32,19 @@ import java.util.stream.Collectors;
  * clients.
  */
 public final class ListenerUpdater {
-  private final TargetContext session;
+  private final TargetContext target;
   private final RequestExecutor requests;
   private final ProgressTracker tracker;
 
-  public ListenerUpdater(TargetContext session, RequestExecutor requests, ProgressTracker tracker) {
-    this.session = session;
+  public ListenerUpdater(TargetContext target, RequestExecutor requests, ProgressTracker tracker) {
+    this.target = target;
     this.requests = requests;
     this.tracker = tracker;
   }
 
   /** Waits until every load balancer has an address. */
   public void awaitAddresses(ClusterPlan plan) {
-    requests.run(() -> new LoadBalancerAwaiter(session.client(), tracker).await(plan));
+    requests.run(() -> new LoadBalancerAwaiter(target.client(), tracker).await(plan));
   }
 
   /**
@@ -52,7 +52,7 @@ public final class ListenerUpdater {
    * update sets the planned ones.
    */
   void keepCurrentListeners(ClusterPlan plan) {
-    try (KubernetesAccess access = new KubernetesAccess(session, plan)) {
+    try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
       listeners(access, DynamicListeners::keepCurrent);
     } catch (IllegalStateException e) {
       tracker.report(
@@ -124,7 +124,7 @@ public final class ListenerUpdater {
     if (!DeploymentSteps.changes(difference).isEmpty() || !difference.brokersAreReady()) {
       return ConfigurationDrift.NONE;
     }
-    try (KubernetesAccess access = new KubernetesAccess(session, difference.rendered().plan())) {
+    try (KubernetesAccess access = new KubernetesAccess(target, difference.rendered().plan())) {
       return new ListenerMetadata(access, requests)
           .differences()
           .map(addresses -> drift(addresses, difference, access))
@@ -179,7 +179,7 @@ public final class ListenerUpdater {
    * them.
    */
   void keepOld() {
-    Duration time = session.options().transition().keepOld();
+    Duration time = target.options().transition().keepOld();
     if (time.isZero()) {
       return;
     }
@@ -197,7 +197,7 @@ public final class ListenerUpdater {
    * Otherwise, later brokers with the same ids would use it.
    */
   public void deleteDynamicConfig(ClusterPlan plan) {
-    try (KubernetesAccess access = new KubernetesAccess(session, plan)) {
+    try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
       requested(
           access,
           admin -> {
@@ -214,9 +214,9 @@ public final class ListenerUpdater {
    * same volumes would be throttled, too.
    */
   public void unthrottle(ClusterPlan plan) {
-    ReplicationThrottle throttle = ReplicationThrottle.of(session, plan);
+    ReplicationThrottle throttle = ReplicationThrottle.of(target, plan);
     if (throttle.isRecorded()) {
-      try (KubernetesAccess access = new KubernetesAccess(session, plan)) {
+      try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
         requested(access, admin -> throttle.lift(admin.replicas()));
       } catch (IllegalStateException e) {
         tracker.report("delete", "replication stays throttled: " + e.getMessage());
