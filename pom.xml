@@ -18,18 +18,31 @@
     </license>
   </licenses>
 
-  <!-- What the quickstart needs; the rest is in the profile all. -->
   <modules>
     <module>bom</module>
     <module>core</module>
-    <module>kubernetes</module>
-    <module>exposure</module>
     <module>dsl</module>
+    <module>exposure</module>
+    <module>mesh-osm</module>
+    <module>mesh-istio</module>
+    <module>monitoring</module>
+    <module>kubernetes</module>
+    <module>k3s</module>
     <module>verify</module>
+    <module>tls</module>
+    <module>page</module>
+    <module>backup</module>
     <module>node-host</module>
     <module>kafka-server</module>
+    <module>kafka-server-4.3</module>
     <module>embedded</module>
+    <module>junit5</module>
     <module>quickstart</module>
+    <module>examples</module>
+    <module>testing/support</module>
+    <module>testing/consumers</module>
+    <module>testing/it</module>
+    <module>testing/benchmarks</module>
   </modules>
 
   <properties>
@@ -38,6 +51,7 @@
     <!-- A fixed instant makes every archive reproducible: the same commit gives the same bytes. -->
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
+    <apiguardian.version>1.1.2</apiguardian.version>
     <fabric8.version>7.5.2</fabric8.version>
     <immutables.version>2.12.2</immutables.version>
     <jackson.version>2.20.1</jackson.version>
@@ -65,6 +79,9 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <nullaway.version>0.12.12</nullaway.version>
 
+    <!-- InvalidBlockTag refuses the tag @hidden of types. The compiler checks the tags of javadoc, too. -->
+    <error-prone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.slipway -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</error-prone.plugin>
+
     <skipChecks>false</skipChecks>
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
@@ -77,9 +94,10 @@
     <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</surefire.argLine>
     <!-- The cache folder of tests, which neither use nor change the cache of the user. -->
     <tests.cache>${maven.multiModuleProjectDirectory}/embedded/target/cache</tests.cache>
-    <!-- Run by the profiles cluster, docker, mesh, repeats and thorough. -->
-    <tests.elsewhere>cluster,docker,mesh,repeat,thorough</tests.elsewhere>
-    <slipway.thorough>false</slipway.thorough>
+    <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. CONTRIBUTING.md lists them. -->
+    <groups>none()</groups>
+    <!-- Modules that redistribute jars have a NOTICE among their own resources, and set another name. -->
+    <shared.notice>NOTICE</shared.notice>
     <!-- Those whose tests start servers set more: much of their time is waiting. -->
     <surefire.forks>1</surefire.forks>
   </properties>
@@ -92,6 +110,11 @@
         <version>${project.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
+        <artifactId>slipway-test-support</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
@@ -132,6 +155,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apiguardian</groupId>
+        <artifactId>apiguardian-api</artifactId>
+        <version>${apiguardian.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -264,6 +292,27 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
+          <executions>
+            <execution>
+              <id>license-and-notice</id>
+              <phase>generate-resources</phase>
+              <goals>
+                <goal>copy-resources</goal>
+              </goals>
+              <configuration>
+                <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                <resources>
+                  <resource>
+                    <directory>${maven.multiModuleProjectDirectory}</directory>
+                    <includes>
+                      <include>LICENSE</include>
+                      <include>${shared.notice}</include>
+                    </includes>
+                  </resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -296,7 +345,7 @@
               <!-- JEP 280: each concatenation is otherwise linked when it first runs, by a millisecond in a JVM that tests have just started. -->
               <arg>-XDstringConcat=inline</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.slipway -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</arg>
+              <arg>${error-prone.plugin}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -340,6 +389,12 @@
                   <requireJavaVersion>
                     <version>[17,)</version>
                   </requireJavaVersion>
+                  <!-- A misspelled tag would run no test, and the build would succeed. -->
+                  <requireProperty>
+                    <property>groups</property>
+                    <regex>(?=.*(none|any|thorough|cluster|mesh|docker))(none\(\)|any\(\)|thorough|cluster|mesh|beside-mesh|docker|part-[a-z]+|repeat|soak|[,|&amp;!() ])+</regex>
+                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, cluster, mesh and docker; repeat and soak may follow after a comma); see CONTRIBUTING.md</regexMessage>
+                  </requireProperty>
                   <dependencyConvergence/>
                   <banDuplicatePomDependencyVersions/>
                   <requirePluginVersions>
@@ -390,6 +445,8 @@
                 <ignoredUnusedDeclaredDependencies>
                   <dependency>org.immutables:value</dependency>
                   <dependency>org.junit.jupiter:junit-jupiter</dependency>
+                  <!-- Nests the server jars for tests that an IDE starts. -->
+                  <dependency>dev.slipway:slipway-test-support</dependency>
                 </ignoredUnusedDeclaredDependencies>
                 <ignoredUsedUndeclaredDependencies>
                   <dependency>org.junit.jupiter:*</dependency>
@@ -405,7 +462,6 @@
           <configuration>
             <argLine>${surefire.argLine}</argLine>
             <forkCount>${surefire.forks}</forkCount>
-            <excludedGroups>${tests.elsewhere}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <XDG_CACHE_HOME>${tests.cache}</XDG_CACHE_HOME>
@@ -414,8 +470,12 @@
               <CI>false</CI>
               <TF_BUILD>false</TF_BUILD>
               <TEAMCITY_VERSION>false</TEAMCITY_VERSION>
+              <!-- No test finds the cluster of the user. SLIPWAY_TEST_KUBECONFIG names the one for tests. -->
+              <KUBECONFIG>${project.build.directory}/no-kubeconfig</KUBECONFIG>
             </environmentVariables>
             <systemPropertyVariables>
+              <groups>${groups}</groups>
+              <maven.home>${maven.home}</maven.home>
               <!-- Made in the background, it would come and go between tests that look for what is left
                    behind: embedded's build makes it before the first test. -->
               <slipway.archive>prepared</slipway.archive>
@@ -460,6 +520,8 @@
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
             <show>protected</show>
+            <!-- The packages that are named internal, or have only types with @API(status = INTERNAL). -->
+            <excludePackageNames>*.internal,*.internal.*,dev.slipway.core.configuration,dev.slipway.core.loading,dev.slipway.core.replica,dev.slipway.core.security,dev.slipway.core.settings,dev.slipway.core.style,dev.slipway.node.*,org.*</excludePackageNames>
             <!-- No module path: Kafka's kafka_2.13.jar has no name that is a module's. -->
             <!-- Classes of core bear annotations of it. -->
             <additionalDependencies>
@@ -493,60 +555,41 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- The modules that the quickstart does not need. Active unless another profile of this file is selected. -->
-      <id>all</id>
+      <!-- IntelliJ IDEA sets this property when it imports the project. Its compiler lacks the options of .mvn/jvm.config, which Error Prone needs. -->
+      <id>idea</id>
       <activation>
-        <activeByDefault>true</activeByDefault>
+        <property>
+          <name>idea.maven.embedder.version</name>
+        </property>
       </activation>
-      <modules>
-        <module>kafka-server-4.3</module>
-        <module>tls</module>
-        <module>page</module>
-        <module>mesh-osm</module>
-        <module>mesh-istio</module>
-        <module>monitoring</module>
-        <module>backup</module>
-        <module>k3s</module>
-        <module>junit5</module>
-        <module>consumers</module>
-        <module>examples</module>
-        <module>it</module>
-      </modules>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Also runs the tests of rare conditions that need no Kubernetes: mvn verify -Pall,thorough -->
-      <id>thorough</id>
       <properties>
-        <tests.elsewhere>cluster,docker,mesh,repeat</tests.elsewhere>
-        <slipway.thorough>true</slipway.thorough>
+        <error-prone.plugin>-Xlint:none</error-prone.plugin>
       </properties>
     </profile>
     <profile>
@@ -607,6 +650,46 @@
               <executions>
                 <execution>
                   <id>default-test</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-enforcer-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>enforce</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>com.diffplug.spotless</groupId>
+              <artifactId>spotless-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>formatting</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-source-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>sources</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>documentation</id>
                   <phase>none</phase>
                 </execution>
               </executions>

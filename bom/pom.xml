@@ -106,7 +106,7 @@
         <artifactId>slipway-junit5</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- Needed by slipway-mesh-istio on Kubernetes, in the version of the Kubernetes client. -->
+      <!-- The version of slipway-mesh-istio, for projects that name this dependency without one. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>istio-model</artifactId>
@@ -114,4 +114,17 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <!-- The version of the other modules, which takes the same options. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
 </project>

@@ -17,6 +17,7 @@
     <automatic.module.name>dev.slipway.examples</automatic.module.name>
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
@@ -40,11 +41,6 @@
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-kubernetes</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-verify</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -126,6 +122,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -143,7 +144,6 @@
                 <dependency>dev.slipway:slipway-monitoring</dependency>
                 <dependency>dev.slipway:slipway-tls</dependency>
                 <dependency>dev.slipway:slipway-page</dependency>
-                <dependency>dev.slipway:slipway-verify</dependency>
                 <dependency>org.slf4j:slf4j-simple</dependency>
                 <!-- What documented code shows is compiled by the tests themselves. -->
                 <dependency>dev.slipway:slipway-junit5</dependency>

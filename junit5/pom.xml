@@ -85,6 +85,11 @@
       <artifactId>slf4j-simple</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -106,42 +111,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Runs tests on JDK 25 too, if JAVA_HOME_25 is set. -->
-      <id>jdk25</id>
-      <activation>
-        <property>
-          <name>env.JAVA_HOME_25</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>jdk25</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <jvm>${env.JAVA_HOME_25}/bin/java</jvm>
-                  <reportNameSuffix>jdk25</reportNameSuffix>
-                  <!-- Ignores the tags that the command line selects for the other tests. -->
-                  <groups>any() | none()</groups>
-                  <includes>
-                    <include>**/InjectionTest.java</include>
-                    <include>**/ShutdownHooksTest.java</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

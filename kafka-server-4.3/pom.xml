@@ -20,6 +20,7 @@
     <jackson.version>2.21.2</jackson.version>
     <scala.version>2.13.18</scala.version>
     <bundle.path>META-INF/slipway/kafka-server-${kafka.version}</bundle.path>
+    <shared.notice>none</shared.notice>
   </properties>
 
   <!-- All are provided, so that projects with this artifact do not get the servers on their class path. -->
@@ -71,7 +72,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- In prepare-package and not earlier: the node host must be a jar by then, and "mvn test" without "package" must still pass here. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -85,14 +85,17 @@
           </execution>
           <execution>
             <id>server-jars</id>
-            <phase>prepare-package</phase>
+            <phase>compile</phase>
             <goals>
+              <!-- Sets a property with the path of each dependency. -->
+              <goal>properties</goal>
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
+              <excludeGroupIds>dev.slipway,org.apiguardian</excludeGroupIds>
               <!--
                 What no node loads: command line tools (argparse4j, jackson-*csv/jdk8/yaml, snakeyaml), what commons-validator needs for XML
                 rules only, and compile-time macros (scala-reflect, annotations).
@@ -108,7 +111,7 @@
         <executions>
           <execution>
             <id>bundle-index</id>
-            <phase>prepare-package</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -119,6 +122,7 @@
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>${bundle.path}</argument>
                 <argument>${project.basedir}/src/build/classes.lst</argument>
+                <argument>${dev.slipway:slipway-node-host:jar}</argument>
                 <argument>kafka.version=${kafka.version}</argument>
                 <argument>main.class=dev.slipway.node.NodeHost</argument>
               </arguments>
@@ -135,6 +139,23 @@
             <compress>false</compress>
           </archive>
         </configuration>
+        <executions>
+          <!-- Maven Central requires a javadoc jar. This module has no classes, so it has only the notices. -->
+          <execution>
+            <id>documentation</id>
+            <phase>package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>javadoc</classifier>
+              <includes>
+                <include>META-INF/LICENSE</include>
+                <include>META-INF/NOTICE</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -18,6 +18,7 @@
     <!-- The Jackson that Kafka 3.9.2 was released with. -->
     <jackson.version>2.16.2</jackson.version>
     <bundle.path>META-INF/slipway/kafka-server-${kafka.version}</bundle.path>
+    <shared.notice>none</shared.notice>
   </properties>
 
   <!-- All are provided, so that projects with this artifact do not get the servers on their class path. -->
@@ -68,7 +69,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- In prepare-package and not earlier: the node host must be a jar by then, and "mvn test" without "package" must still pass here. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -82,14 +82,17 @@
           </execution>
           <execution>
             <id>server-jars</id>
-            <phase>prepare-package</phase>
+            <phase>compile</phase>
             <goals>
+              <!-- Sets a property with the path of each dependency. -->
+              <goal>properties</goal>
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
+              <excludeGroupIds>dev.slipway,org.apiguardian</excludeGroupIds>
               <!--
                 What neither a broker nor a ZooKeeper server loads: command line tools (argparse4j, commons-cli, jackson-*csv/jdk8/scala, paranamer),
                 what commons-validator needs for XML rules only, compile-time macros (scala-reflect, scala-collection-compat, annotations),
@@ -106,7 +109,7 @@
         <executions>
           <execution>
             <id>bundle-index</id>
-            <phase>prepare-package</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -117,6 +120,7 @@
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>${bundle.path}</argument>
                 <argument>${project.basedir}/src/build/classes.lst</argument>
+                <argument>${dev.slipway:slipway-node-host:jar}</argument>
                 <argument>kafka.version=${kafka.version}</argument>
                 <argument>zookeeper.version=${zookeeper.version}</argument>
                 <argument>main.class=dev.slipway.node.NodeHost</argument>
@@ -134,6 +138,23 @@
             <compress>false</compress>
           </archive>
         </configuration>
+        <executions>
+          <!-- Maven Central requires a javadoc jar. This module has no classes, so it has only the notices. -->
+          <execution>
+            <id>documentation</id>
+            <phase>package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>javadoc</classifier>
+              <includes>
+                <include>META-INF/LICENSE</include>
+                <include>META-INF/NOTICE</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

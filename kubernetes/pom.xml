@@ -17,14 +17,18 @@
     <automatic.module.name>dev.slipway.kubernetes</automatic.module.name>
     <!-- Much of the time of its tests is waiting. -->
     <surefire.forks>2</surefire.forks>
-    <!-- The API table of the forwarder was checked with these. -->
-    <kafka-clients.newest.version>4.4.0</kafka-clients.newest.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-core</artifactId>
+    </dependency>
+    <!-- Administers and verifies the brokers of a deployment. -->
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-verify</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -64,6 +68,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apiguardian</groupId>
+      <artifactId>apiguardian-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -81,20 +89,26 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Real brokers, and a user's client, to show what the forwarder does to them. -->
+    <!-- Real brokers, to show what the forwarder does to them. -->
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-embedded</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only tests name its classes. The scope test would keep it from users, who need it for slipway-verify. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -110,6 +124,7 @@
             <configuration>
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- Used at run time only. -->
+                <dependency>dev.slipway:slipway-verify</dependency>
                 <dependency>org.slf4j:slf4j-simple</dependency>
                 <!-- Brings the HTTP client. -->
                 <dependency>io.fabric8:kubernetes-client</dependency>
@@ -119,6 +134,7 @@
                 <dependency>io.fabric8:kubernetes-model-rbac</dependency>
               </ignoredUsedUndeclaredDependencies>
               <ignoredNonTestScopedDependencies>
+                <dependency>org.apache.kafka:kafka-clients</dependency>
                 <dependency>io.fabric8:kubernetes-model-rbac</dependency>
               </ignoredNonTestScopedDependencies>
             </configuration>
@@ -127,94 +143,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- What is shown again, with clients that use other versions of the protocol. -->
-      <id>repeats</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>newest-kafka-clients</id>
-                <phase>process-test-resources</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <skip>${maven.test.skip}</skip>
-                  <stripVersion>true</stripVersion>
-                  <outputDirectory>${project.build.directory}/newest</outputDirectory>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>kafka-clients</artifactId>
-                      <version>${kafka-clients.newest.version}</version>
-                    </artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- The same tests of access with the newest clients, which use other versions of the protocol. -->
-                <id>newest-kafka-clients</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <!-- Ignores the tags that the command line selects. -->
-                  <groups>any() | none()</groups>
-                  <includes>
-                    <include>dev/slipway/kubernetes/internal/forward/*Test.java</include>
-                  </includes>
-                  <reportNameSuffix>newest-clients</reportNameSuffix>
-                  <systemPropertyVariables>
-                    <kafka-clients.version>${kafka-clients.newest.version}</kafka-clients.version>
-                  </systemPropertyVariables>
-                  <classpathDependencyExcludes>
-                    <classpathDependencyExclude>org.apache.kafka:kafka-clients</classpathDependencyExclude>
-                  </classpathDependencyExcludes>
-                  <additionalClasspathElements>
-                    <additionalClasspathElement>${project.build.directory}/newest/kafka-clients.jar</additionalClasspathElement>
-                  </additionalClasspathElements>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- What needs a Kubernetes cluster: the one of KUBECONFIG. -->
-      <id>cluster</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>cluster</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <excludedGroups combine.self="override"/>
-                  <groups>cluster</groups>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -22,15 +22,14 @@
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>istio-model</artifactId>
+    </dependency>
     <!-- For the renderer in package internal, needed only with Kubernetes. -->
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-kubernetes</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>istio-model</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -64,6 +63,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apiguardian</groupId>
+      <artifactId>apiguardian-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -15,6 +15,7 @@
 
   <properties>
     <automatic.module.name>dev.slipway.monitoring</automatic.module.name>
+    <shared.notice>none</shared.notice>
   </properties>
 
   <dependencies>
@@ -73,6 +74,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -42,11 +42,6 @@
       <artifactId>slipway-kubernetes</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-verify</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
     </dependency>
@@ -76,7 +71,6 @@
             <configuration>
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- Used at run time only. -->
-                <dependency>dev.slipway:slipway-verify</dependency>
                 <dependency>org.slf4j:slf4j-simple</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration>

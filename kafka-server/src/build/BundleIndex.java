@@ -1,19 +1,28 @@
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.LocalDateTime;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /**
- * Adds the list of classes to the folder of the nested jars, and writes the index of these files
- * and the descriptor of the bundle.
+ * Adds the jar of the node host and the list of classes to the folder of the nested jars, and
+ * writes the index of these files and the descriptor of the bundle.
  *
  * <p>The index has one line for each file, sorted by name: {@code name TAB size TAB sha256 TAB
  * crc32}. The digest of the bundle is the SHA-256 of the index. So two builds of the same files
@@ -26,13 +35,12 @@ class BundleIndex {
     String bundle = args[1];
     Path classes = Path.of(args[2]);
     Files.copy(classes, root.resolve(bundle).resolve(classes.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+    pack(Path.of(args[3]), root.resolve(bundle).resolve("slipway-node-host.jar"));
     List<Path> nested;
     try (Stream<Path> files = Files.list(root.resolve(bundle))) {
       nested = files.filter(file -> file.toString().endsWith(".jar") || file.endsWith(classes.getFileName())).sorted().toList();
     }
-    if (nested.stream().noneMatch(file -> file.getFileName().toString().startsWith("slipway-node-host"))) {
-      throw new IllegalStateException("no slipway-node-host jar in " + bundle + ", found: " + nested);
-    }
+    requireNotice(root.resolve("META-INF/NOTICE"), nested);
     StringBuilder index = new StringBuilder();
     for (Path file : nested) {
       byte[] content = Files.readAllBytes(file);
@@ -43,7 +51,7 @@ class BundleIndex {
     Files.write(root.resolve(bundle).resolve("index.tsv"), lines);
 
     TreeMap<String, String> descriptor = new TreeMap<>();
-    for (String entry : List.of(args).subList(3, args.length)) {
+    for (String entry : List.of(args).subList(4, args.length)) {
       int equals = entry.indexOf('=');
       descriptor.put(entry.substring(0, equals), entry.substring(equals + 1));
     }
@@ -53,6 +61,42 @@ class BundleIndex {
     StringBuilder properties = new StringBuilder();
     descriptor.forEach((key, value) -> properties.append(key).append('=').append(value).append('\n'));
     Files.writeString(root.resolve("META-INF/slipway/server-bundle.properties"), properties);
+  }
+
+  /** Writes the classes of a folder or of a jar into a jar, with the same bytes for both. */
+  private static void pack(Path source, Path jar) throws IOException {
+    try (FileSystem zip = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source);
+        ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      Path top = zip == null ? source : zip.getPath("/");
+      TreeMap<String, Path> classes = new TreeMap<>();
+      try (Stream<Path> files = Files.walk(top)) {
+        files.filter(Files::isRegularFile).forEach(file -> classes.put(top.relativize(file).toString().replace('\\', '/'), file));
+      }
+      classes.keySet().removeIf(name -> name.equals("META-INF/MANIFEST.MF") || name.startsWith("META-INF/maven/"));
+      if (classes.keySet().stream().noneMatch(name -> name.endsWith("/NodeHost.class"))) {
+        throw new IllegalStateException(source + ": " + classes.keySet() + " (expected: the classes of slipway-node-host)");
+      }
+      for (Map.Entry<String, Path> file : classes.entrySet()) {
+        ZipEntry entry = new ZipEntry(file.getKey());
+        entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
+        out.putNextEntry(entry);
+        Files.copy(file.getValue(), out);
+      }
+    }
+  }
+
+  /** Checks that the notice names exactly the nested jars, each with a license. */
+  private static void requireNotice(Path notice, List<Path> nested) throws IOException {
+    Set<String> named = new TreeSet<>();
+    Pattern.compile("(?m)^(\\S+\\.jar) +\\S").matcher(Files.readString(notice)).results().forEach(line -> named.add(line.group(1)));
+    Set<String> jars = new TreeSet<>();
+    nested.stream().map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".jar")).forEach(jars::add);
+    if (!named.equals(jars)) {
+      throw new IllegalStateException(
+          "src/main/resources/META-INF/NOTICE: lacks " + jars.stream().filter(jar -> !named.contains(jar)).toList()
+              + " and has " + named.stream().filter(jar -> !jars.contains(jar)).toList()
+              + " (expected: a line for each nested jar); add each jar with the license of its POM");
+    }
   }
 
   /** Returns the CRC-32, which is fast enough to be compared at each start. */

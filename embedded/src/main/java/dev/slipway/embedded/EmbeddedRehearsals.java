@@ -20,11 +20,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Rehearses migrations to KRaft in child JVMs, with one ZooKeeper server and brokers without
  * records.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class EmbeddedRehearsals implements Rehearsal.Runner {
 
   /** Creates a runner; called by {@link java.util.ServiceLoader}. */

@@ -6,12 +6,16 @@ import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.core.target.TestTargetProvider;
 import java.util.ServiceLoader;
+import org.apiguardian.api.API;
 
 /**
  * Provides the embedded target for test runs under the name {@code embedded}; loaded by {@link
  * ServiceLoader}. A test run needs no preparation: each cluster has a temporary folder and loopback
  * ports, and the next start removes what a crash has left.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class EmbeddedTestTargets implements TestTargetProvider {
   /** Creates the provider; called by {@link ServiceLoader}. */
   public EmbeddedTestTargets() {}

@@ -9,6 +9,7 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.FileTree;
 import dev.slipway.embedded.internal.process.ProtocolLine;
+import dev.slipway.testing.Repeat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ class UnusualEnvironmentsTest {
   private final List<String> javaOptions = new ArrayList<>();
 
   @Test
-  @Tag("repeat")
+  @Repeat
   void runsInFoldersWithSpecialCharacters(@TempDir Path temp) throws Exception {
     Path parent = Files.createDirectories(temp.resolve(SPECIAL_CHARACTERS + ";:&\nx"));
     Path runs = Files.createDirectory(parent.resolve("tmp"));
@@ -60,7 +61,7 @@ class UnusualEnvironmentsTest {
     assertThat(names(temp)).containsExactly("Doe, Jane");
   }
 
-  @Tag("repeat")
+  @Repeat
   @Test
   void followsSymbolicLinkToDataFolder(@TempDir Path temp) throws Exception {
     Path data = Files.createDirectories(temp.resolve("a,b"));
@@ -84,7 +85,7 @@ class UnusualEnvironmentsTest {
     }
   }
 
-  @Tag("repeat")
+  @Repeat
   @Test
   void runsWithClassPathTooLongForCommandLine(@TempDir Path temp) throws Exception {
     Path deep = temp;

@@ -40,8 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Cost: with existing namespaces and given hosts, no permissions on cluster-scoped objects are
  * needed. Otherwise the account needs {@code get}, {@code create}, {@code patch} and {@code delete}
  * of namespaces, and {@code list} of nodes for exposures that advertise node addresses. {@code
- * docs/kubernetes-role.yaml} is the whole Role. The artifact {@code slipway-verify} must be on the
- * class path.
+ * docs/kubernetes-role.yaml} is the whole Role.
  */
 public final class KubernetesTarget implements Target<KubernetesDeployment> {
   private static final Duration READY_LIMIT = Duration.ofMinutes(5);
@@ -260,8 +259,8 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @Override
   public KubernetesDeployment deploy(ClusterSpec spec) {
-    TargetContext session = TargetContext.of(options);
-    return new KubernetesDeployment(session, ClusterDeployer.deploy(spec, session));
+    TargetContext target = TargetContext.of(options);
+    return new KubernetesDeployment(target, ClusterDeployer.deploy(spec, target));
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.slipway.core.target.TestTargetProvider;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.ServiceLoader;
+import org.apiguardian.api.API;
 
 /**
  * Launches the clusters of tests in the Kubernetes cluster of the kubeconfig. The name of this
@@ -24,7 +25,10 @@ import java.util.ServiceLoader;
  *
  * <p>Cost: the account needs {@code create}, {@code get}, {@code list}, {@code patch} and {@code
  * delete} of namespaces, and the Role of {@code docs/kubernetes.md} in all of them.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class KubernetesTestTargets implements TestTargetProvider {
   /** Creates an instance for {@link ServiceLoader}. */
   public KubernetesTestTargets() {}

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
+import org.apiguardian.api.API;
 
 /**
  * Creates the class-data archive of child JVMs. It runs in a process of its own, which continues
@@ -23,7 +24,10 @@ import java.util.zip.CheckedInputStream;
  * <p>An archive is written under another name, tested, and then renamed, so that other processes
  * never see a partly written one. Its name ends with the checksum of its contents. The file lock
  * ends with this process. Partly written files are deleted by the next process.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ArchiveDump {
 
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -123,6 +127,8 @@ public final class ArchiveDump {
     Path output = part("log");
     try {
       if (succeeds(output, "-Xshare:dump", "-XX:SharedClassListFile=" + classList, sharing(part))
+          // The JVM makes it read-only, and Windows deletes no such file.
+          && part.toFile().setWritable(true)
           && succeeds(output, "-Xshare:on", sharing(part), "-version")) {
         publish(part);
         return true;

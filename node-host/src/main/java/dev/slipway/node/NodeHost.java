@@ -19,8 +19,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
-/** The main class of a child JVM, which executes the commands of its parent. */
+/**
+ * The main class of a child JVM, which executes the commands of its parent.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class NodeHost {
 
   private final Map<String, ServerRun> nodes = new ConcurrentHashMap<>();

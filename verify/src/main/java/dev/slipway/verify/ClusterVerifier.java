@@ -27,12 +27,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apiguardian.api.API;
 
 /**
  * Compares a running cluster with its plan. First all read-only probes run in parallel, so that one
  * that times out does not delay the others. Then records are written and read through all listeners
  * in parallel.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ClusterVerifier implements Verifier {
   /** Creates a verifier; called by {@link java.util.ServiceLoader}. */
   public ClusterVerifier() {}

@@ -4,8 +4,14 @@ import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
-/** Creates cluster administrators that use the Kafka admin client. */
+/**
+ * Creates cluster administrators that use the Kafka admin client.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class KafkaAdminFactory implements ClusterAdmin.Factory {
   // The first responses of a busy broker take more than a second, and a request that times out
   // earlier starts again. With this limit a request can take nearly two seconds.

@@ -9,8 +9,14 @@ import java.security.CodeSource;
 import java.util.Properties;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.DescribeTopicsResult;
+import org.apiguardian.api.API;
 
-/** Access to the user's version of kafka-clients on the class path. */
+/**
+ * Access to the user's version of kafka-clients on the class path.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class KafkaClients {
   /** The oldest supported version of kafka-clients, the first that describes topics by name. */
   public static final String LEAST = "3.1.0";

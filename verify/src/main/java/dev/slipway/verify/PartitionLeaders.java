@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apiguardian.api.API;
 
 /**
  * Waits for the leaders of new partitions. Brokers take over the leadership only after the creation
@@ -13,7 +14,10 @@ import org.apache.kafka.common.TopicPartition;
  * <p>A producer that does not wait can lose its first batch, even if it is idempotent. If the
  * leader refuses the first batch and accepts the second, it refuses the first forever as out of
  * order (KAFKA-14359).
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class PartitionLeaders {
   private PartitionLeaders() {}
 

@@ -4,8 +4,14 @@ import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.problem.MissingProviderException;
 import java.util.Map;
 import java.util.ServiceLoader;
+import org.apiguardian.api.API;
 
-/** Makes and restores backups; found by {@link ServiceLoader}. */
+/**
+ * Makes and restores backups; found by {@link ServiceLoader}.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public interface BackupProvider {
   /**
    * Returns a backup of a running cluster. It isn't started yet.

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Reads and compares the metadata in ZooKeeper and in the controllers of a running cluster. Each
@@ -35,7 +36,9 @@ import java.util.stream.Stream;
  * @param plan the plan of the cluster
  * @param access the access to its nodes
  * @param limit the time limit for all calls together
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
   private static final Duration INTERVAL = Duration.ofMillis(250);
   private static final Duration RESPONSE = Duration.ofSeconds(5);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The result of a migration to KRaft on a copy of the metadata.
@@ -59,7 +60,12 @@ public record Rehearsal(
     return text.toString();
   }
 
-  /** Runs rehearsals; found by {@link java.util.ServiceLoader}. */
+  /**
+   * Runs rehearsals; found by {@link java.util.ServiceLoader}.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
   public interface Runner {
     /**
      * Migrates a copy of the metadata on servers of this machine. Each phase has the whole duration

@@ -2,8 +2,14 @@ package dev.slipway.core.model;
 
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
-/** Formats texts for messages: on one line, with limited length and without secrets. */
+/**
+ * Formats texts for messages: on one line, with limited length and without secrets.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class PrintableText {
   private static final int LONGEST = 200;
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A text of a specification together with its location.
@@ -11,7 +12,9 @@ import java.util.Optional;
  * @param place the path of the attribute, such as {@code kafka.image}
  * @param format the declared format of the text
  * @param value the text
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record SpecText(String place, TextFormat format, String value) {
   private static final String MODEL = SpecText.class.getPackageName();
 

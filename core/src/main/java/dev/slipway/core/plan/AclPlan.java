@@ -4,6 +4,7 @@ import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * An access control list entry (ACL) that allows one operation to a user.
@@ -15,7 +16,9 @@ import java.util.List;
  * @param operation the operation, as in Kafka's {@code AclOperation}
  * @see <a href="https://kafka.apache.org/39/documentation.html#security_authz">Kafka: authorization
  *     and ACLs</a>
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record AclPlan(
     String user, String resource, String name, boolean isPrefix, String operation) {
   private static final String ANY = "*";

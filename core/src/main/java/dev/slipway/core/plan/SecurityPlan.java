@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The users of a secured cluster and the names of its files. It contains no credentials.
@@ -21,7 +22,9 @@ import java.util.stream.Stream;
  * @param cluster the plan of the cluster
  * @param spec the specified security
  * @param folder the folder in which the nodes find their certificates
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder) {
   /**
    * The user without permissions with which a verification tests the authorizer. No user of a

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A user of a secured cluster.
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
  * @param serviceAccount the ServiceAccount whose tokens identify the user
  * @param acls the permissions
  * @param quotas the quotas, by their names in Kafka
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record UserPlan(
     String name,
     String principal,

@@ -9,13 +9,16 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * Sends requests to the broker at one address, and to no other: a Kafka client would continue with
  * the advertised addresses.
  *
  * @see <a href="https://kafka.apache.org/39/protocol.html">Kafka protocol guide</a>
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class BrokerQuestion {
   private static final int METADATA = 3;
   private static final int DESCRIBE_CONFIGS = 32;

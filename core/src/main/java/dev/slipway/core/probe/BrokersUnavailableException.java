@@ -1,6 +1,13 @@
 package dev.slipway.core.probe;
 
-/** Thrown if brokers don't respond to a request in time. The request can be repeated. */
+import org.apiguardian.api.API;
+
+/**
+ * Thrown if brokers don't respond to a request in time. The request can be repeated.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class BrokersUnavailableException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

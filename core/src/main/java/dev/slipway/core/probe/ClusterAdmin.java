@@ -13,11 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /**
  * Administrative requests to running brokers, for the deployment and the rolling restart of a
  * cluster. Not safe for use by several threads.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public interface ClusterAdmin extends AutoCloseable {
   /**
    * Checks whether the cluster is complete. Returns quickly in any case.

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * The status of a KRaft quorum at one moment. It is requested from the controllers directly,
@@ -22,7 +23,9 @@ import java.util.function.Function;
  * @param strangers the ids of expected controllers that aren't members of the quorum yet
  * @param others the ids of members that aren't expected and have yet to leave the quorum
  * @param silent the reasons why controllers didn't respond, by id
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record ControllerLook(
     OptionalInt leader,
     List<Integer> behind,

@@ -8,8 +8,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
-/** Reads the types of Kafka's flexible message versions (KIP-482) and of its records. */
+/**
+ * Reads the types of Kafka's flexible message versions (KIP-482) and of its records.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class FlexibleInput extends DataInputStream {
   FlexibleInput(byte[] bytes) {
     super(new ByteArrayInputStream(bytes));

@@ -8,13 +8,16 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Sends a four-letter word, a command for monitoring, to a ZooKeeper server.
  *
  * @see <a href="https://zookeeper.apache.org/doc/r3.9.4/zookeeperAdmin.html#sc_4lw">ZooKeeper: the
  *     four letter words</a>
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class FourLetterWord {
   private static final Pattern NEVER = Pattern.compile("(?!)");
   private static final Pattern STATUS_IS_COMPLETE =

@@ -7,13 +7,16 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * Reads the metadata of KRaft controllers as a broker does: the latest snapshot, then the log.
  *
  * @see <a
  *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-630%3A+Kafka+Raft+Snapshot">KIP-630</a>
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class MetadataLogClient {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
   private static final int FETCH = 1;

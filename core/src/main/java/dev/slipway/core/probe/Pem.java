@@ -25,11 +25,15 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.apiguardian.api.API;
 
 /**
  * Reads and writes certificates and private keys in the PEM format. Messages of exceptions never
  * contain the text.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class Pem {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]*)-----END \\1-----");

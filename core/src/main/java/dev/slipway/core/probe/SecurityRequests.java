@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import javax.security.sasl.SaslException;
+import org.apiguardian.api.API;
 
 /**
  * Reads the certificate and the permissions of the node at one address, and of no other. Each
@@ -21,7 +22,9 @@ import javax.security.sasl.SaslException;
  * @param address the address to connect to
  * @param security the protocol and the credentials
  * @param timeout the time limit for connecting, and for each response
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record SecurityRequests(Endpoint address, ListenerSecurity security, Duration timeout) {
   private static final int DESCRIBE_ACLS = 29;
   private static final int ANY = 1;

@@ -3,13 +3,16 @@ package dev.slipway.core.probe;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * The response of a ZooKeeper server to the command {@code srvr}.
  *
  * @param answer the whole response; may be empty
  * @see FourLetterWord#status
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record ServerStatus(String answer) {
   private static final Pattern MODE = Pattern.compile("^Mode: (\\S+)$", Pattern.MULTILINE);
 

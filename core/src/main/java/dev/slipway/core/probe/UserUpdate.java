@@ -3,8 +3,14 @@ package dev.slipway.core.probe;
 import dev.slipway.core.plan.SecurityPlan;
 import java.util.Optional;
 import java.util.Set;
+import org.apiguardian.api.API;
 
-/** The users that a running cluster is to have. */
+/**
+ * The users that a running cluster is to have.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public interface UserUpdate {
   /** Returns the planned security, with the users. */
   SecurityPlan plan();

@@ -19,11 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * A short session with one ZooKeeper server, without watches and reconnects. Each method throws an
  * {@link IOException} if the server refuses a request or doesn't respond in time.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ZooKeeperClient implements Closeable {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
   private static final int LONGEST_RESPONSE = 1 << 26;

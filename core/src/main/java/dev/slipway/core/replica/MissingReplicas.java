@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * The replicas that topics lack compared with the settings of their brokers. This happens after
@@ -27,7 +28,10 @@ import java.util.TreeSet;
  * </ul>
  *
  * <p>No topic loses a replica.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class MissingReplicas {
   private static final String DEFAULT = "default.replication.factor";
   private static final String MINIMUM = "min.insync.replicas";

@@ -3,6 +3,7 @@ package dev.slipway.core.replica;
 import dev.slipway.core.plan.ClusterPlan;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * The current or the intended replicas of a partition.
@@ -12,7 +13,9 @@ import java.util.Map;
  * @param brokers the ids of the brokers that have a replica, without duplicates; the first is the
  *     preferred leader
  * @param bytes the size of the largest replica; 0 if unknown
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record PartitionReplicas(String topic, int partition, List<Integer> brokers, long bytes) {
   /** Kafka's internal topics, each with the broker setting for its number of replicas. */
   static final Map<String, String> OF_KAFKA =

@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import org.apiguardian.api.API;
 
 /**
  * Requests to running brokers that move, add and remove replicas of partitions. Not safe for use by
  * several threads.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public interface ReplicaAdmin {
   /**
    * Returns all partitions, including those of internal topics. A partition whose replicas are

@@ -10,12 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import org.apiguardian.api.API;
 
 /**
  * Assigns replicas of partitions to brokers. The replicas of a partition are distributed over racks
  * at least as well as before, replicas and leaders are balanced between brokers, and no more
  * replicas are moved than necessary. A pure function: the same arguments give the same result.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class ReplicaSpread {
   private final Map<Integer, String> racks;
   private final List<PartitionReplicas> partitions;

@@ -8,13 +8,16 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A user and the listener at which it connects.
  *
  * @param user the name of the user
  * @param listener the listener
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public record ClientLogin(String user, ListenerPlan listener) {
   /**
    * Returns the login of Slipway at the first of these listeners at which it has all permissions,

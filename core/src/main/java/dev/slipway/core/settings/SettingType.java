@@ -1,6 +1,13 @@
 package dev.slipway.core.settings;
 
-/** The type of a setting's value. */
+import org.apiguardian.api.API;
+
+/**
+ * The type of a setting's value.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public enum SettingType {
   /** {@code true} or {@code false}, in any case. */
   BOOLEAN,

@@ -1,6 +1,13 @@
 package dev.slipway.core.settings;
 
-/** The ways in which a new value of a setting takes effect. */
+import org.apiguardian.api.API;
+
+/**
+ * The ways in which a new value of a setting takes effect.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public enum UpdateMode {
   /** The server has to be restarted. */
   READ_ONLY,

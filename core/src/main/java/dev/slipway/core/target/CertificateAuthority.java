@@ -4,8 +4,14 @@ import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.problem.MissingProviderException;
 import java.util.List;
 import java.util.ServiceLoader;
+import org.apiguardian.api.API;
 
-/** Issues the certificates of a secured cluster. All texts are in the PEM format. */
+/**
+ * Issues the certificates of a secured cluster. All texts are in the PEM format.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public interface CertificateAuthority {
   /** Returns the certificate that clients and nodes have to trust. */
   String certificate();

@@ -1,9 +1,15 @@
 package dev.slipway.core.target;
 
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The page of one deployment, which is opened at its first use and closed with the deployment. */
+/**
+ * The page of one deployment, which is opened at its first use and closed with the deployment.
+ *
+ * @hidden
+ */
+@API(status = API.Status.INTERNAL)
 public final class LazyPage implements AutoCloseable {
   private @Nullable ClusterPage page;
   private boolean closed;

@@ -8,13 +8,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * The settings that all brokers accept at run time, so that a change of them restarts no pod.
  *
  * @see <a href="https://kafka.apache.org/39/documentation.html#dynamicbrokerconfigs">Kafka:
  *     updating broker configs</a>
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class DynamicSettings {
   private final SettingsCatalog catalog;
 

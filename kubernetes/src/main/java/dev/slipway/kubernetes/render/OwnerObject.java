@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.render;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -24,12 +26,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The ConfigMap that stores the state of a cluster: its specification, with references instead of
  * secrets, and its plan without secrets. Slipway reads it to attach to the cluster, and to detect
  * an existing cluster of the same name.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class OwnerObject {
   /**
    * The key of the specification, in the format of {@link SpecJson}. Each secret is replaced by a
@@ -71,7 +77,9 @@ public final class OwnerObject {
 
   private static final String FORM_2 = "2";
   private static final ObjectReader TREES = new ObjectMapper().reader();
-  private static final ObjectWriter LINES = new ObjectMapper().writerWithDefaultPrettyPrinter();
+  private static final ObjectWriter LINES =
+      new ObjectMapper()
+          .writer(new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
 
   private OwnerObject() {}
 

@@ -1,10 +1,14 @@
 package dev.slipway.mesh.osm;
 
 import dev.slipway.core.model.SpecKind;
+import org.apiguardian.api.API;
 
 /**
  * Registers the JSON name of {@link OpenServiceMesh}. Loaded by {@link java.util.ServiceLoader}.
+ *
+ * @hidden
  */
+@API(status = API.Status.INTERNAL)
 public final class OpenServiceMeshKind implements SpecKind {
   /** Creates a provider; called by {@link java.util.ServiceLoader}. */
   public OpenServiceMeshKind() {}

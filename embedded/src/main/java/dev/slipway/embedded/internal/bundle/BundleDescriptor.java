@@ -59,8 +59,6 @@ record BundleDescriptor(
           .add(required(properties, "digest", url));
     }
     if (found.isEmpty()) {
-      // This also happens in a build of Slipway itself, since the jars are nested by 'mvn package'
-      // and not before.
       throw new MissingProviderException(
           "the servers of an embedded cluster", "dev.slipway:slipway-kafka-server-3.9");
     }

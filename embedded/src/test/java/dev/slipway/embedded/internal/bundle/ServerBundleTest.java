@@ -9,6 +9,7 @@ import dev.slipway.embedded.TestBundle;
 import dev.slipway.embedded.internal.folder.UserTempFolder;
 import dev.slipway.embedded.internal.process.TestCluster;
 import dev.slipway.embedded.internal.process.TopicsFile;
+import dev.slipway.testing.Repeat;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -29,6 +30,8 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +119,7 @@ class ServerBundleTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths and permissions")
   void writesNothingToACacheThatIsComplete(@TempDir Path cache) throws IOException {
     ServerBundle bundle =
         ServerBundle.unpack(LOADER, KafkaSpec.DEFAULT_VERSION, Optional.of(cache));
@@ -177,6 +181,7 @@ class ServerBundleTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths and permissions")
   void followsTheXdgSpecification() {
     Path ofHome = Path.of("/home/me/.cache/slipway/servers");
 
@@ -188,6 +193,7 @@ class ServerBundleTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths and permissions")
   void ignoresInvalidUserHome() {
     assertThat(ServerBundle.defaultCache(Map.of(), "?")).isEmpty();
     assertThat(ServerBundle.defaultCache(Map.of("HOME", "/home/me"), "?"))
@@ -208,7 +214,8 @@ class ServerBundleTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.9})
-  @Tag("repeat")
+  @Repeat
+  @Tag("thorough")
   void repairsJarsZeroedFromOtherOffsets(double from, @TempDir Path temp) throws Exception {
     assertRepairsJarsInUse(from, temp);
   }
@@ -245,6 +252,7 @@ class ServerBundleTest {
 
   /** Tests the permissions of the cache. In an image, another user may have filled it. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths and permissions")
   void createsJarsWithDefaultPermissions(@TempDir Path temp) throws IOException {
     ServerBundle bundle = ServerBundle.unpack(LOADER, KafkaSpec.DEFAULT_VERSION, Optional.of(temp));
     Path plain = Files.writeString(temp.resolve("plain"), "x");
@@ -258,6 +266,7 @@ class ServerBundleTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses POSIX paths and permissions")
   void reportsUnwritableFolders(@TempDir Path temp) throws IOException {
     Path file = Files.writeString(temp.resolve("file"), "x");
     UserTempFolder fallback = UserTempFolder.in(temp.resolve("missing"), "tester");

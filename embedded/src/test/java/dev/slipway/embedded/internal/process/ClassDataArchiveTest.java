@@ -8,6 +8,7 @@ import dev.slipway.embedded.OtherJvm;
 import dev.slipway.embedded.PrepareArchive;
 import dev.slipway.embedded.Until;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
+import dev.slipway.testing.Repeat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -144,7 +145,7 @@ class ClassDataArchiveTest {
     assertNodesStartAfter(damage, temp);
   }
 
-  @Tag("repeat")
+  @Repeat
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
@@ -170,7 +171,7 @@ class ClassDataArchiveTest {
     }
   }
 
-  @Tag("repeat")
+  @Repeat
   @Test
   void startsNodesAfterJarsChanged(@TempDir Path temp) throws Exception {
     List<String> before = archive.jvmOptions();
@@ -189,7 +190,7 @@ class ClassDataArchiveTest {
     }
   }
 
-  @Tag("repeat")
+  @Repeat
   @Test
   void replacesDamagedArchive() throws Exception {
     Damage.FLIPPED.applyTo(file);
@@ -203,7 +204,7 @@ class ClassDataArchiveTest {
   }
 
   @Test
-  @Tag("repeat")
+  @Repeat
   void ignoresPartialArchiveOfKilledJvm() throws Exception {
     Files.delete(file);
     try (OtherJvm creator = OtherJvm.running(PrepareArchive.class, cache)) {
@@ -219,7 +220,7 @@ class ClassDataArchiveTest {
     assertThat(archive.jvmOptions()).isEmpty();
   }
 
-  @Tag("repeat")
+  @Repeat
   @Test
   void createsArchiveInBackground() throws Exception {
     Files.delete(file);
@@ -231,7 +232,7 @@ class ClassDataArchiveTest {
   }
 
   @Test
-  @Tag("repeat")
+  @Repeat
   void createsArchiveAfterRequestingJvmExited() throws Exception {
     Files.delete(file);
     try (OtherJvm requester = OtherJvm.running(ArchiveProgram.class, cache, Duration.ofDays(1))) {

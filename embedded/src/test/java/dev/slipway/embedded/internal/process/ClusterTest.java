@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.embedded.FourLetterWord;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import dev.slipway.testing.Repeat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -26,7 +27,7 @@ class ClusterTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("repeat")
+  @Repeat
   void startsAndRestartsSingleNodes(TestCluster.Layout layout, @TempDir Path temp)
       throws Exception {
     long begin = System.nanoTime();
@@ -62,7 +63,7 @@ class ClusterTest {
   }
 
   @Test
-  @Tag("repeat")
+  @Repeat
   void startsClustersConcurrently(@TempDir Path temp) throws Exception {
     ExecutorService starters = Executors.newFixedThreadPool(4);
     try {
@@ -84,7 +85,7 @@ class ClusterTest {
   }
 
   @Test
-  @Tag("repeat")
+  @Repeat
   void restartsWithExistingData(@TempDir Path temp) throws Exception {
     Path data = temp.resolve("data");
     TopicsFile.Topic topic = new TopicsFile.Topic("kept", 3, 1, Map.of("retention.ms", "100000"));

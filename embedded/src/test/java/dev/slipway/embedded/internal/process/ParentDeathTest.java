@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.embedded.OtherJvm;
 import dev.slipway.embedded.Until;
+import dev.slipway.testing.Repeat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +22,14 @@ class ParentDeathTest {
 
   @ParameterizedTest
   @CsvSource({"ONE_JVM, PAUSED", "JVM_PER_NODE, UP"})
-  @Tag("repeat")
+  @Repeat
   void cleansUpAfterKill(TestCluster.Layout layout, ParentProgram.State state, @TempDir Path temp)
       throws Exception {
     assertCleanupAfterKill(layout, state, temp);
   }
 
   /** Tests the kill in other states. The tests of the module {@code it} cover the target itself. */
-  @Tag("repeat")
+  @Repeat
   @ParameterizedTest
   @CsvSource({"ONE_JVM, UP", "ONE_JVM, STARTING", "JVM_PER_NODE, STARTING", "JVM_PER_NODE, PAUSED"})
   void cleansUpAfterKillInOtherStates(
@@ -50,7 +51,7 @@ class ParentDeathTest {
     }
   }
 
-  @Tag("repeat")
+  @Repeat
   @Test
   void cleansUpAfterTerminationWithPausedNode(@TempDir Path temp) throws Exception {
     try (OtherJvm parent =
@@ -69,7 +70,7 @@ class ParentDeathTest {
     }
   }
 
-  @Tag("repeat")
+  @Repeat
   @Test
   void cleansUpAfterExitWithoutClose(@TempDir Path temp) throws Exception {
     try (OtherJvm parent =

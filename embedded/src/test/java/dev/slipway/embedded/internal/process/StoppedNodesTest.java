@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.embedded.FourLetterWord;
 import dev.slipway.embedded.Until;
+import dev.slipway.testing.Repeat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Future;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoppedNodesTest {
 
   @Test
-  @Tag("repeat")
+  @Repeat
   void restartsKilledBroker(@TempDir Path temp) throws Exception {
     try (TestCluster cluster =
         TestCluster.prepare(temp, TestCluster.Layout.JVM_PER_NODE, 1, 2).up()) {
@@ -43,7 +44,7 @@ class StoppedNodesTest {
   }
 
   @Test
-  @Tag("repeat")
+  @Repeat
   void pausesAndResumes(@TempDir Path temp) throws Exception {
     try (TestCluster cluster =
         TestCluster.prepare(temp, TestCluster.Layout.JVM_PER_NODE, 1, 0).up()) {

@@ -11,14 +11,16 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.session.ApiServerExtension;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.manifest.ServerVersion;
+import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -237,5 +239,17 @@ class ApplierTest {
           .hasMessageContaining("create statefulsets.apps in namespace orders")
           .hasMessageContaining("nothing was changed");
     }
+  }
+
+  @Test
+  void findsNoChangeOfSecretWithPlainText() {
+    Secret secret =
+        new SecretBuilder()
+            .withMetadata(configMap("plain-text", "").getMetadata())
+            .addToStringData("note", "a b!")
+            .build();
+    applier(false).apply(changes(secret).keySet());
+
+    assertThat(changes(secret)).isEmpty();
   }
 }

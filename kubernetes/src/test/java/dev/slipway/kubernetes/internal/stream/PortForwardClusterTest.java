@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.stream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.kubernetes.internal.access.Until;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests streams to a pod of a real cluster, which {@code KUBECONFIG} selects. */
+/** Tests streams to a pod of a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -50,15 +49,7 @@ class PortForwardClusterTest {
 
   @BeforeAll
   void start() throws Exception {
-    String kubeconfig = System.getenv("KUBECONFIG");
-    if (kubeconfig == null) {
-      System.err.println(
-          "*** " + getClass().getSimpleName() + " DID NOT RUN: there is no KUBECONFIG ***");
-    }
-    assumeTrue(kubeconfig != null, "KUBECONFIG is not set");
-    if (kubeconfig != null) {
-      pod = TestPod.start(kubeconfig);
-    }
+    pod = TestPod.start();
   }
 
   @AfterAll

@@ -1,15 +1,12 @@
 package dev.slipway.kubernetes.internal.stream;
 
+import dev.slipway.testing.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
@@ -30,11 +27,8 @@ final class TestPod implements AutoCloseable {
     this.namespace = namespace;
   }
 
-  static TestPod start(String kubeconfig) throws IOException {
-    KubernetesClient client =
-        new KubernetesClientBuilder()
-            .withConfig(Config.fromKubeconfig(Files.readString(new File(kubeconfig).toPath())))
-            .build();
+  static TestPod start() throws IOException {
+    KubernetesClient client = TestCluster.clientBuilder().build();
     TestPod pod =
         new TestPod(client, "access-test-" + Long.toString(System.nanoTime() & 0xffffff, 36));
     try {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.mesh.ObservedPod;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.Decoration;
@@ -34,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * there.
  */
 public final class IstioRenderer implements MeshRenderer<Istio> {
-  private static final String MODEL = "io.fabric8.istio.api.security.v1.AuthorizationPolicy";
-  private static final String MODEL_ARTIFACT = "io.fabric8:istio-model";
-
   /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
   public IstioRenderer() {}
 
@@ -52,7 +48,6 @@ public final class IstioRenderer implements MeshRenderer<Istio> {
 
   @Override
   public Contribution contribute(Istio mesh, RenderContext context) {
-    requireModel();
     Contribution contribution = Contribution.of(Policies.of(mesh, context));
     WorkloadContribution podMetadata = WorkloadContribution.of(ofPods(mesh, context));
     for (WorkloadPlan workload : context.plan().workloads()) {
@@ -67,20 +62,7 @@ public final class IstioRenderer implements MeshRenderer<Istio> {
    */
   @Override
   public Stream<HasMetadata> whileJoining(Istio mesh, Stream<HasMetadata> objects) {
-    requireModel();
     return objects.flatMap(Policies::whileJoining);
-  }
-
-  /**
-   * Checks that the classes of Istio's objects are on the class path. They are not part of the
-   * Kubernetes client, so applications that use Istio add them.
-   */
-  private static void requireModel() {
-    try {
-      Class.forName(MODEL, false, IstioRenderer.class.getClassLoader());
-    } catch (ClassNotFoundException e) {
-      throw new MissingProviderException("the objects of Istio", MODEL_ARTIFACT);
-    }
   }
 
   /**
@@ -165,7 +147,6 @@ public final class IstioRenderer implements MeshRenderer<Istio> {
 
   @Override
   public Stream<MeshFinding> lint(Istio mesh, RenderContext context, List<HasMetadata> objects) {
-    requireModel();
     return new IstioLint(mesh, context, objects).findings();
   }
 

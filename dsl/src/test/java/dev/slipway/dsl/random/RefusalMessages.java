@@ -1,0 +1,28 @@
+package dev.slipway.dsl.random;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.regex.Pattern;
+
+/**
+ * Collects the messages of refused values and checks that each has the value and the expected one.
+ */
+final class RefusalMessages {
+  private static final Pattern MESSAGE =
+      Pattern.compile(
+          "(?s).*: .*\\(expected: .+\\)"
+              + "|Builder of \\w+ is strict, attribute is already set: \\w+"
+              + "|Cannot build \\w+, some of required attributes are not set .*"
+              + "|.*[Dd]uplicate.*");
+
+  private int count;
+
+  void check(RuntimeException refusal) {
+    count++;
+    assertThat(refusal).hasMessageMatching(MESSAGE);
+  }
+
+  int count() {
+    return count;
+  }
+}

@@ -1,5 +1,0 @@
-/** Benchmarks of planning, startup, deployment, restarts, port forwarding and backups. */
-@NullMarked
-package dev.slipway.it.bench;
-
-import org.jspecify.annotations.NullMarked;

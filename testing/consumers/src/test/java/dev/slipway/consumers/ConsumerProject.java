@@ -1,0 +1,55 @@
+package dev.slipway.consumers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.testing.Maven;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A project of a user. The build has copied it to {@code target/projects}, and has installed the
+ * modules into a repository that only these projects use.
+ *
+ * @param name the name of its folder
+ */
+record ConsumerProject(String name) {
+  private static final Path TARGET = Path.of("target").toAbsolutePath();
+  private static final int LIMIT_MINUTES = 30;
+
+  /** Runs {@code mvn test} with these arguments, and checks that it runs tests and they pass. */
+  void test(String... arguments) throws IOException, InterruptedException {
+    Path folder = TARGET.resolve("projects").resolve(name);
+    Path log = folder.resolve("build.log");
+    String jvm = System.getProperty("consumers.jvm");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Maven.program(),
+                "-B",
+                "-ntp",
+                "--settings=" + TARGET.resolve("projects/settings.xml"),
+                "-Dmaven.repo.local=" + TARGET.resolve("local-repository"),
+                "-DargLine=" + jvm,
+                "test"));
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    builder.environment().put("MAVEN_OPTS", jvm);
+    Process maven = builder.start();
+    if (!maven.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
+      maven.descendants().forEach(ProcessHandle::destroyForcibly);
+      maven.destroyForcibly().waitFor();
+    }
+    String output = Files.readString(log, StandardCharsets.ISO_8859_1);
+    assertThat(maven.exitValue()).as("exit code of %s:%n%s", command, output).isZero();
+    assertThat(output).containsPattern("Tests run: [1-9]");
+  }
+}

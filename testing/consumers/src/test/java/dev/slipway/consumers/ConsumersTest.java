@@ -1,0 +1,83 @@
+package dev.slipway.consumers;
+
+import dev.slipway.testing.Repeat;
+import dev.slipway.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the modules as they are installed, in projects with class paths of their own. */
+class ConsumersTest {
+  private static final String ORDER_SERVICE = "order-service";
+
+  @Test
+  @ResourceLock(ORDER_SERVICE)
+  void runsApplicationTests() throws Exception {
+    new ConsumerProject(ORDER_SERVICE).test();
+  }
+
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spring-boot-4.0",
+        "backup",
+        "clients-3.1",
+        "clients-4.4",
+        "embedded",
+        "kubernetes",
+        "mesh-istio",
+        "monitoring",
+        "no-clients"
+      })
+  void runsWithClassPathOf(ConsumerProject project) throws Exception {
+    project.test();
+  }
+
+  /** Tests that a second run finds the cluster of the first. It ends the cluster. */
+  @Test
+  @Tag("thorough")
+  void reusesCluster() throws Exception {
+    ConsumerProject project = new ConsumerProject("reused");
+    project.test("-Dslipway.reuse=true");
+    project.test("-Dslipway.reuse=true", "-Dloop.last=true");
+  }
+
+  @Repeat
+  @Tag("thorough")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "junit-5.12",
+        "junit-6.1",
+        "forwarder-4.4",
+        "spring-boot-3.5",
+        "clients-3.0",
+        "clients-3.9",
+        "manifests",
+        "mesh-osm"
+      })
+  void runsWithSimilarClassPathOf(ConsumerProject project) throws Exception {
+    project.test();
+  }
+
+  @Test
+  @Repeat
+  @Tag("cluster")
+  @ResourceLock(ORDER_SERVICE)
+  void runsApplicationTestsOnKubernetes() throws Exception {
+    new ConsumerProject(ORDER_SERVICE)
+        .test("-Dslipway.target=kubernetes", "-Dkubeconfig=" + TestCluster.kubeconfig());
+  }
+
+  @Repeat
+  @Tag("docker")
+  @ParameterizedTest
+  @ValueSource(strings = {"k3s", ORDER_SERVICE})
+  @ResourceLock(ORDER_SERVICE)
+  void runsInK3s(ConsumerProject project) throws Exception {
+    project.test("-Dslipway.target=k3s");
+  }
+}

@@ -1,0 +1,457 @@
+package dev.slipway.it.arch;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaPackage;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.slipway.core.model.ExposureSpec;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The architecture rules. {@link ArchitectureTest} has a violation of each. */
+final class Rules {
+  private static final String BASE = "dev.slipway.";
+
+  /**
+   * The packages that each module may use besides its own. Some belong to modules that don't exist
+   * yet.
+   */
+  private static final Map<String, List<String>> MODULES =
+      new TreeMap<>(
+          Map.ofEntries(
+              Map.entry("core", List.of()),
+              Map.entry("dsl", List.of("core")),
+              Map.entry("exposure", List.of("core", "kubernetes")),
+              Map.entry("mesh.osm", List.of("core", "kubernetes")),
+              Map.entry("mesh.istio", List.of("core", "kubernetes")),
+              Map.entry("tls", List.of("core")),
+              Map.entry("page", List.of("core", "verify")),
+              Map.entry("verify", List.of("core")),
+              Map.entry("backup", List.of("core", "verify")),
+              Map.entry("embedded", List.of("core", "node")),
+              Map.entry("node", List.of()),
+              Map.entry("kubernetes", List.of("core")),
+              Map.entry("monitoring", List.of("core", "kubernetes")),
+              Map.entry("k3s", List.of("core", "kubernetes")),
+              Map.entry("junit5", List.of("core", "dsl", "verify"))));
+
+  private static final DescribedPredicate<JavaClass> PURE =
+      resideInAnyPackage(
+              BASE + "core.model..",
+              BASE + "core.plan..",
+              BASE + "core.facts..",
+              BASE + "core.planning..",
+              BASE + "core.problem..",
+              BASE + "core.replica..",
+              BASE + "core.json..",
+              BASE + "core.settings..",
+              BASE + "dsl..",
+              BASE + "exposure..",
+              BASE + "mesh..",
+              BASE + "kubernetes.render..",
+              BASE + "kubernetes.internal.image..",
+              BASE + "kubernetes.mesh..",
+              BASE + "kubernetes.spi..",
+              "..fixture.pure..")
+          .or(
+              within(
+                  BASE + "kubernetes.internal.advice.ExposureAdvisor",
+                  BASE + "kubernetes.internal.advice.KubernetesDistribution",
+                  BASE + "kubernetes.internal.observe.NodeReader"))
+          .as("are pure");
+
+  /** The classes of otherwise pure packages that read the cluster or have another class read it. */
+  private static final DescribedPredicate<JavaClass> READERS =
+      within(
+              BASE + "kubernetes.mesh.ExistingNamespaces",
+              BASE + "kubernetes.mesh.MeshInspection",
+              BASE + "kubernetes.mesh.ObservedPod",
+              BASE + "kubernetes.spi.MeshRenderer",
+              BASE + "mesh.istio.internal.IstioRenderer",
+              BASE + "mesh.istio.internal.IstioStateReader",
+              BASE + "mesh.osm.internal.OsmRenderer",
+              BASE + "mesh.osm.internal.OsmStateReader")
+          .as("read the cluster");
+
+  private static final DescribedPredicate<JavaClass> IO_CLASSES =
+      resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net..")
+          .or(
+              within(
+                  "java.io.Console",
+                  "java.io.File",
+                  "java.io.FileInputStream",
+                  "java.io.FileOutputStream",
+                  "java.io.FileReader",
+                  "java.io.FileWriter",
+                  "java.io.RandomAccessFile",
+                  "java.lang.Process",
+                  "java.lang.ProcessBuilder",
+                  "java.lang.ProcessHandle",
+                  "java.lang.Runtime"))
+          .as("are files, sockets or processes");
+
+  /**
+   * The static fields that may hold state, because all clusters of a JVM have to share it: the
+   * system grants file locks to the whole JVM, one class-data archive is enough for all clusters,
+   * and a warning is logged once.
+   */
+  static final Set<String> ALLOWED_STATIC_STATE =
+      Set.of(
+          BASE + "backup.FolderStore.WRITTEN_HERE",
+          BASE + "core.configuration.Configuration.WARNINGS",
+          BASE + "embedded.internal.port.FileLockPortHolder.HELD_HERE",
+          BASE + "embedded.internal.folder.ClusterDirectory.IN_USE_HERE",
+          BASE + "embedded.internal.reuse.ReusedClusterRegistry.LAUNCHING_HERE",
+          BASE + "embedded.internal.process.ClassDataArchive.BEGUN_HERE",
+          BASE + "junit5.internal.sharing.DelayedShutdown.OF_FORMER_SESSIONS");
+
+  private Rules() {}
+
+  static List<ArchRule> all() {
+    return Stream.of(
+            moduleRules(),
+            Stream.of(
+                PLANNING_IS_PURE,
+                PLANNING_IS_DETERMINISTIC,
+                PLANNING_USES_NO_KUBERNETES_CLIENT,
+                EXPOSURE_REQUIREMENTS_ARE_READ_ONCE,
+                CORE_IO_IS_LIMITED,
+                CORE_USES_NO_CLIENT_LIBRARIES,
+                ONLY_JUNIT5_MODULE_USES_JUNIT,
+                ONLY_NODE_MODULE_USES_SERVER_CLASSES,
+                INTERNAL_CLASSES_STAY_IN_THEIR_MODULE,
+                PUBLIC_API_HAS_NO_INTERNAL_TYPES,
+                EXAMPLES_USE_ONLY_PUBLIC_API,
+                PACKAGES_HAVE_NO_CYCLES,
+                NAMES_HAVE_NO_GENERIC_SUFFIX,
+                NAMES_ARE_STANDARD_TERMS,
+                GENERATED_CLASSES_ARE_NOT_PUBLIC,
+                PACKAGES_ARE_NULL_MARKED,
+                EXCEPTIONS_HAVE_MESSAGES,
+                NO_STATIC_STATE))
+        .flatMap(rules -> rules)
+        .toList();
+  }
+
+  /**
+   * Returns the rules for dependencies between modules. A dependency that isn't listed is
+   * forbidden.
+   */
+  static Stream<ArchRule> moduleRules() {
+    return MODULES.entrySet().stream()
+        .map(module -> moduleRule(module.getKey(), module.getValue()));
+  }
+
+  /** Returns the rule that a module uses no other modules than the given ones. */
+  static ArchRule moduleRule(String module, List<String> allowed) {
+    return noClasses()
+        .that()
+        .resideInAPackage(BASE + module + "..")
+        .should()
+        .dependOnClassesThat(otherModules(module, allowed))
+        .because("modules depend on each other in one direction only")
+        .allowEmptyShould(true);
+  }
+
+  private static DescribedPredicate<JavaClass> otherModules(String module, List<String> allowed) {
+    List<String> forbidden =
+        MODULES.keySet().stream()
+            .filter(other -> !other.equals(module) && !allowed.contains(other))
+            .toList();
+    return resideInAnyPackage(
+            forbidden.stream().map(other -> BASE + other + "..").toArray(String[]::new))
+        .as("reside in the modules %s", forbidden);
+  }
+
+  /**
+   * Checks whether a class has to be a function of values. Some of these classes may read the
+   * cluster.
+   */
+  static boolean isPure(JavaClass one) {
+    return PURE.test(one);
+  }
+
+  /** Checks whether a class may read the cluster although other classes of its package may not. */
+  static boolean isReader(JavaClass one) {
+    return READERS.test(one);
+  }
+
+  /** Matches the classes of these names and their nested classes. */
+  private static DescribedPredicate<JavaClass> within(String... names) {
+    Set<String> outermost = Set.of(names);
+    return describe(
+        "are among " + List.of(names),
+        one -> outermost.contains(one.getName().replaceAll("\\$.*", "")));
+  }
+
+  static final ArchRule PLANNING_IS_PURE =
+      noClasses()
+          .that(PURE)
+          .should()
+          .dependOnClassesThat(IO_CLASSES.or(resideInAnyPackage("java.util.concurrent..")))
+          .because("a plan is a function of values: no input, no output, no threads");
+
+  static final ArchRule PLANNING_IS_DETERMINISTIC =
+      noClasses()
+          .that(PURE)
+          .should()
+          .callMethodWhere(
+              describe(
+                  "reads environment, properties, clock or random numbers",
+                  call -> isImpure(call.getTarget())))
+          .orShould()
+          .callConstructorWhere(
+              describe(
+                  "creates a random number generator",
+                  (JavaConstructorCall call) -> call.getTargetOwner().isAssignableTo(Random.class)))
+          .because("the same specification must always give the same plan");
+
+  private static boolean isImpure(AccessTarget target) {
+    String owner = target.getOwner().getName();
+    String name = target.getName();
+    boolean now = name.equals("now") && owner.startsWith("java.time.");
+    boolean system =
+        owner.equals(System.class.getName())
+            && Set.of("getenv", "getProperty", "nanoTime", "currentTimeMillis").contains(name);
+    boolean random =
+        name.equals("randomUUID") || (owner.equals(Math.class.getName()) && name.equals("random"));
+    boolean thread =
+        owner.equals(Thread.class.getName())
+            && Set.of("sleep", "start", "onSpinWait").contains(name);
+    boolean clock = owner.equals(Clock.class.getName()) || owner.equals(Instant.class.getName());
+    return now || system || random || thread || (clock && name.startsWith("system"));
+  }
+
+  static final ArchRule PLANNING_USES_NO_KUBERNETES_CLIENT =
+      noClasses()
+          .that(PURE)
+          .and(not(READERS).as("read no cluster"))
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "io.fabric8.kubernetes.client.dsl..", "io.fabric8.kubernetes.client.http..")
+                  .or(assignableTo("io.fabric8.kubernetes.client.Client"))
+                  .as("are clients"))
+          .because("the state of the cluster is read before it is planned");
+
+  static final ArchRule EXPOSURE_REQUIREMENTS_ARE_READ_ONCE =
+      noClasses()
+          .that(
+              not(within(BASE + "core.facts.ListenerNeeds"))
+                  .as("do not read the requirements for all planners (ListenerNeeds)"))
+          .should()
+          .callMethodWhere(
+              describe(
+                  "reads the requirements of an exposure",
+                  call ->
+                      call.getTargetOwner().isAssignableTo(ExposureSpec.class)
+                          && call.getTarget().getName().equals("needs")
+                          // A bridge method calls the method that overrides it.
+                          && !call.getOriginOwner().equals(call.getTargetOwner())))
+          .because("the allocation is based on requirements that are read once");
+
+  static final ArchRule CORE_IO_IS_LIMITED =
+      noClasses()
+          .that()
+          .resideInAnyPackage(BASE + "core..", "..fixture.core..")
+          .and(
+              not(within(
+                      BASE + "core.probe.FourLetterWord",
+                      BASE + "core.probe.KafkaProtocolClient",
+                      BASE + "core.probe.BrokerQuestion",
+                      BASE + "core.probe.DescribeQuorumClient",
+                      BASE + "core.probe.ControllerLook",
+                      BASE + "core.probe.TlsSockets",
+                      BASE + "core.probe.SecurityRequests",
+                      BASE + "core.probe.Pem",
+                      BASE + "core.probe.ZooKeeperClient",
+                      BASE + "core.configuration.UserFile",
+                      BASE + "core.configuration.UserFolder"))
+                  .as("neither connect to nodes nor read the user's file"))
+          .should()
+          // A Path names a file, like a string, and opens none. URLDecoder converts text.
+          .dependOnClassesThat(
+              IO_CLASSES.and(not(within("java.nio.file.Path", "java.net.URLDecoder"))))
+          .because("core consists of values and functions, and of clients that check nodes");
+
+  static final ArchRule CORE_USES_NO_CLIENT_LIBRARIES =
+      noClasses()
+          .that()
+          .resideInAnyPackage(BASE + "core..", BASE + "dsl..", "..fixture.core..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.fabric8..", "org.apache.kafka..", "kafka..", "org.apache.zookeeper..")
+          .because("plans and embedded clusters need none of these libraries");
+
+  static final ArchRule ONLY_JUNIT5_MODULE_USES_JUNIT =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(BASE + "junit5..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("org.junit..", "org.opentest4j..")
+          .because("programs that launch a cluster have no test framework on the class path");
+
+  static final ArchRule ONLY_NODE_MODULE_USES_SERVER_CLASSES =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.slipway..")
+          .and()
+          .resideOutsideOfPackages(BASE + "node..", BASE + "examples..", BASE + "quickstart..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("kafka..", "org.apache.zookeeper..")
+          .because("the server jars are on the class path of child processes only");
+
+  static final ArchRule INTERNAL_CLASSES_STAY_IN_THEIR_MODULE =
+      classes()
+          .that()
+          .resideInAPackage("..internal..")
+          .should(
+              new ArchCondition<>(
+                  "be used by their own module, or by those that their package names") {
+                @Override
+                public void check(JavaClass internal, ConditionEvents events) {
+                  internal.getDirectDependenciesToSelf().stream()
+                      .filter(use -> !InternalApi.mayUse(use.getOriginClass(), internal))
+                      .forEach(
+                          use ->
+                              events.add(SimpleConditionEvent.violated(use, use.getDescription())));
+                }
+              })
+          .allowEmptyShould(true);
+
+  static final ArchRule PUBLIC_API_HAS_NO_INTERNAL_TYPES =
+      classes()
+          .that(describe("are public API", InternalApi::isPublic))
+          .should(
+              new ArchCondition<>("have no internal type in a signature") {
+                @Override
+                public void check(JavaClass type, ConditionEvents events) {
+                  InternalApi.signatureTypes(type)
+                      .filter(InternalApi::isInternal)
+                      .map(internal -> type.getName() + " exposes " + internal.getName())
+                      .forEach(message -> events.add(SimpleConditionEvent.violated(type, message)));
+                }
+              })
+          .because("internal types have no javadoc, and internal packages change in any version");
+
+  static final ArchRule EXAMPLES_USE_ONLY_PUBLIC_API =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..examples..", "..quickstart..")
+          .should()
+          .dependOnClassesThat(describe("are internal", InternalApi::isInternal))
+          .because("users copy them");
+
+  static final ArchRule PACKAGES_HAVE_NO_CYCLES =
+      slices()
+          .matching(BASE + "(**)")
+          .should()
+          .beFreeOfCycles()
+          .because("a package can be understood without the packages that use it");
+
+  static final ArchRule NAMES_HAVE_NO_GENERIC_SUFFIX =
+      noClasses()
+          .should()
+          .haveNameMatching(".*(Utils?|Helpers?|Manager|Impl)(\\$.*)?")
+          .because("a name describes the purpose of a class");
+
+  static final ArchRule NAMES_ARE_STANDARD_TERMS =
+      classes()
+          .should(new NonStandardNames())
+          .because("Kafka, Kubernetes and the JDK have a standard term for it");
+
+  static final ArchRule GENERATED_CLASSES_ARE_NOT_PUBLIC =
+      classes()
+          .that()
+          .haveSimpleNameStartingWith("Immutable")
+          .and()
+          .areTopLevelClasses()
+          .should()
+          .notBePublic()
+          .because("users access values through types that are written by hand");
+
+  static final ArchRule PACKAGES_ARE_NULL_MARKED =
+      classes()
+          .that()
+          .arePublic()
+          .and(
+              describe(
+                  "are classes to compile with", c -> !c.getSimpleName().equals("package-info")))
+          .should(
+              new ArchCondition<>("reside in a package with @NullMarked") {
+                @Override
+                public void check(JavaClass one, ConditionEvents events) {
+                  JavaPackage in = one.getPackage();
+                  if (!in.isAnnotatedWith(NullMarked.class)) {
+                    events.add(
+                        SimpleConditionEvent.violated(
+                            one, in.getName() + " has no package-info with @NullMarked"));
+                  }
+                }
+              });
+
+  static final ArchRule EXCEPTIONS_HAVE_MESSAGES =
+      noClasses()
+          .should()
+          .callConstructorWhere(
+              describe(
+                  "throws an exception without a message",
+                  (JavaConstructorCall call) ->
+                      call.getTargetOwner().isAssignableTo(Exception.class)
+                          && call.getTarget().getRawParameterTypes().isEmpty()
+                          && !call.getOriginOwner().getName().contains(".Immutable")
+                          && !call.getOriginOwner().isAssignableTo(Throwable.class)))
+          .because("a message contains the value and the expectation");
+
+  static final ArchRule NO_STATIC_STATE =
+      fields()
+          .that()
+          .areStatic()
+          .and(
+              describe(
+                  "are written by hand",
+                  (JavaField field) -> !field.getModifiers().contains(JavaModifier.SYNTHETIC)))
+          .should()
+          .beFinal()
+          .andShould(
+              new ArchCondition<JavaField>("hold no state that changes") {
+                @Override
+                public void check(JavaField field, ConditionEvents events) {
+                  if (!ALLOWED_STATIC_STATE.contains(field.getFullName())) {
+                    StaticState.of(field)
+                        .ifPresent(
+                            state ->
+                                events.add(
+                                    SimpleConditionEvent.violated(
+                                        field, field.getFullName() + " can change: " + state)));
+                  }
+                }
+              })
+          .because("two clusters in one process must not affect each other");
+}

@@ -1,0 +1,128 @@
+package dev.slipway.it.embedded;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.Access.Door;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.Pem;
+import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.security.CertificateReloader;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.embedded.EmbeddedDeployment;
+import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.junit5.change.Ledger;
+import dev.slipway.testing.Repeat;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the renewal of certificates while brokers serve. */
+@Tag("thorough")
+class CertificateRenewalTest {
+  @Test
+  void renewsWithoutRestartOrRecordLoss() throws Exception {
+    renew(50);
+  }
+
+  @Test
+  @Repeat
+  void renewsThousandTimesWithoutRestartOrRecordLoss() throws Exception {
+    renew(1_000);
+  }
+
+  private static void renew(int renewals) throws Exception {
+    try (EmbeddedDeployment kafka =
+            cluster("renewed")
+                .kraft()
+                .kafka(brokers -> brokers.brokers(1).setting("num.network.threads", "1"))
+                .secured()
+                .deployTo(EmbeddedTarget.create().readyWithin(DurationsTest.LONGEST));
+        Ledger ledger = Ledger.open(kafka)) {
+      Set<BigInteger> serialNumbers = new HashSet<>();
+      for (int renewal = 0; renewal < renewals; renewal++) {
+        BigInteger number = kafka.renewCertificates().get("client");
+        serialNumbers.add(number);
+        if (renewal % (renewals / 10) == 0) {
+          assertThat(SecuredClusters.serialNumbers(kafka, "client")).containsExactly(number);
+        }
+      }
+
+      assertThat(serialNumbers).hasSize(renewals);
+      ledger.awaitMore(10);
+      ledger.check();
+      assertThat(Files.readString(kafka.broker(0).log())).containsOnlyOnce("Kafka Server started");
+    }
+  }
+
+  @Test
+  void restoresFormerCertificateIfBrokerRefusesNewOne() throws Exception {
+    try (EmbeddedDeployment kafka =
+        cluster("refusing").kraft(1).kafka(1).secured().deployTo(EmbeddedTarget.create())) {
+      SecurityPlan plan = SecurityPlan.of(kafka.plan()).orElseThrow();
+      ListenerPlan client = kafka.plan().listener("client");
+      Path folder = Path.of(plan.folder());
+      String file = SecurityPlan.keyStore(client);
+      Map<String, String> files = new HashMap<>();
+      for (String name : List.of(file, "ca.crt", "slipway.pem")) {
+        files.put(name, Files.readString(folder.resolve(name)));
+      }
+      Credentials former = new Credentials(files);
+      String withoutKey = Pem.certificateText(former.find("slipway.pem").orElseThrow());
+      List<BigInteger> before = SecuredClusters.serialNumbers(kafka, "client");
+      Endpoint address = Endpoint.parse(kafka.bootstrapServers());
+      SecuredAccess access =
+          new SecuredAccess() {
+            @Override
+            public Endpoint broker(int id, ListenerPlan listener) {
+              return address;
+            }
+
+            @Override
+            public ListenerSecurity as(String user, ListenerPlan listener) {
+              return former.as(user, listener);
+            }
+          };
+      Files.writeString(folder.resolve(file), withoutKey);
+      List<Credentials> stored = new ArrayList<>();
+
+      try (ClusterAdmin admin =
+          ClusterAdmin.Factory.load()
+              .open(new Door("CLIENT", client.security(), List.of(address)))) {
+        assertThatThrownBy(
+                () ->
+                    new CertificateReloader(plan, access, admin)
+                        .reload(
+                            former.with(Map.of(file, withoutKey)),
+                            former,
+                            stored::add,
+                            Duration.ofSeconds(1)))
+            .isInstanceOf(NotReadyException.class)
+            .hasMessageContainingAll(
+                "the former ones are restored",
+                "CLIENT of broker 0: serial number " + before.get(0).toString(16));
+      }
+
+      assertThat(stored).containsExactly(former);
+      Files.writeString(folder.resolve(file), stored.get(0).find(file).orElseThrow());
+      kafka.broker(0).stop();
+      kafka.broker(0).start();
+      assertThat(SecuredClusters.serialNumbers(kafka, "client")).isEqualTo(before);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.slipway.it.kubernetes;
+
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.TestCluster;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Changes a cluster, and halts after a given number of progress messages. */
+final class ChangeProgram {
+  static final int EXIT_CODE = 9;
+
+  private ChangeProgram() {}
+
+  public static void main(String[] arguments) throws IOException {
+    ClusterSpec spec = SpecJson.create().read(Files.readString(Path.of(arguments[0])));
+    AtomicInteger left = new AtomicInteger(Integer.parseInt(arguments[1]));
+    try (KubernetesClient client = TestCluster.clientBuilder().build()) {
+      KubernetesTarget.of(client)
+          .progress(
+              messages -> {
+                System.out.println(messages);
+                if (left.decrementAndGet() == 0) {
+                  Runtime.getRuntime().halt(EXIT_CODE);
+                }
+              })
+          .deploy(spec)
+          .close();
+    }
+  }
+
+  /**
+   * Starts the program in a separate JVM.
+   *
+   * @param spec the file with the specification
+   * @param messages the number of progress messages before the program halts
+   * @param output the file for the output
+   */
+  static Process start(Path spec, int messages, Path output) throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            ChangeProgram.class.getName(),
+            spec.toString(),
+            Integer.toString(messages))
+        .redirectOutput(output.toFile())
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start();
+  }
+}

@@ -1,0 +1,225 @@
+package dev.slipway.it.kubernetes;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.it.embedded.Until;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.testing.Repeat;
+import dev.slipway.testing.TestGroup;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Tests that a deployment changes the objects and restarts the pods that {@code diff} has listed,
+ * and no others, for random changes of a specification.
+ */
+@Tag("cluster")
+@Tag("part-changes")
+class DiffClusterTest {
+  private static final String NAME = "listed";
+  private static final String ALONE = "alone";
+  private static final String KEPT = "kept";
+  private static final int ROUNDS = TestGroup.SOAK.isSelected() ? 8 : 1;
+  private static final List<String> V1 =
+      List.of("ConfigMap", "Secret", "Service", "ServiceAccount", "Pod");
+
+  @RegisterExtension private final RealCluster real = RealCluster.connect();
+
+  /** The attributes that change. A dynamic setting needs no restart; the number of threads does. */
+  private static final class Attributes {
+    private int brokers = 1;
+    private int topics = 1;
+    private int dynamicSetting = 1;
+    private int staticSetting = 1;
+    private int label = 1;
+    private boolean exposed;
+
+    void change(int attribute) {
+      switch (attribute) {
+        case 0 -> brokers = 3 - brokers;
+        case 1 -> topics++;
+        case 2 -> dynamicSetting++;
+        case 3 -> staticSetting++;
+        case 4 -> label++;
+        default -> exposed = !exposed;
+      }
+    }
+
+    ClusterSpec spec() {
+      ClusterSpec.Builder spec =
+          cluster(NAME)
+              .zookeeper(zookeeper -> zookeeper.servers(1).storage(persistent("1Gi")))
+              .kafka(
+                  kafka -> {
+                    kafka
+                        .brokers(brokers)
+                        .storage(persistent("1Gi"))
+                        .setting("log.retention.hours", String.valueOf(100 + dynamicSetting))
+                        .setting("queued.max.requests", String.valueOf(500 + staticSetting));
+                    IntStream.range(0, topics).forEach(topic -> kafka.topic("t" + topic));
+                  })
+              .build()
+              .toBuilder()
+              .label("revision", "r" + label);
+      return exposed ? cluster(spec.build()).expose(nodePortPerBroker()).build() : spec.build();
+    }
+  }
+
+  @Test
+  @Repeat
+  void listsAllChangesOfDeployment() {
+    real.registerNamespace(NAME);
+    Random random = new Random(Long.getLong("walk.seed", 1));
+    Attributes attributes = new Attributes();
+    try (KubernetesDeployment first = real.target().deploy(attributes.spec())) {
+      assertThat(first.plan().brokers()).hasSize(1);
+    }
+    for (int attribute : order(random)) {
+      attributes.change(attribute);
+      ClusterSpec spec = attributes.spec();
+      Changes listed = real.target().diff(spec);
+      Map<String, Object> before = objects();
+
+      try (KubernetesDeployment changed = real.target().deploy(spec)) {
+        assertThat(changed.plan().spec()).isEqualTo(spec);
+      }
+
+      assertThat(differing(before, objects())).as("%s", listed).isEqualTo(objectNames(listed));
+    }
+  }
+
+  /**
+   * Tests a restart of the only ZooKeeper server without a volume. Brokers can't connect to the new
+   * server, so all of them restart, too.
+   */
+  @Test
+  @Repeat
+  void listsBrokerRestartsIfOnlyServerLosesData() {
+    real.registerNamespace(ALONE);
+    ClusterSpec before = cluster(ALONE).zookeeper(1).kafka(2).build();
+    ClusterSpec after =
+        cluster(before)
+            .zookeeper(zookeeper -> zookeeper.servers(1).setting("maxClientCnxns", "100"))
+            .build();
+    try (KubernetesDeployment first = real.target().deploy(before)) {
+      first.verify(Until.LIMIT).orThrow();
+    }
+
+    assertThat(real.target().diff(after).changes())
+        .filteredOn(change -> change.action() == Action.RESTART)
+        .extracting(Change::object)
+        .containsExactly("Pod alone-zookeeper-0", "Pod alone-broker-0", "Pod alone-broker-1");
+    try (KubernetesDeployment changed = real.target().deploy(after)) {
+      changed.verify(Until.LIMIT).orThrow();
+    }
+  }
+
+  /**
+   * Tests the same if brokers have volumes. They would refuse their data, so nothing is changed.
+   */
+  @Test
+  void refusesChangeThatLosesMetadata() {
+    real.registerNamespace(KEPT);
+    ClusterSpec before =
+        cluster(KEPT)
+            .zookeeper(1)
+            .kafka(kafka -> kafka.brokers(1).storage(persistent("1Gi")))
+            .build();
+    ClusterSpec after =
+        cluster(before)
+            .zookeeper(zookeeper -> zookeeper.servers(1).setting("maxClientCnxns", "100"))
+            .build();
+    try (KubernetesDeployment first = real.target().deploy(before)) {
+      assertThatThrownBy(() -> real.target().deploy(after))
+          .isInstanceOf(ApplyException.class)
+          .hasMessageContaining("the only ZooKeeper server has to restart and has no volume");
+      first.verify(Until.LIMIT).orThrow();
+    }
+  }
+
+  /** Returns every attribute once a round, in random order. */
+  private static List<Integer> order(Random random) {
+    List<Integer> order = new ArrayList<>();
+    for (int round = 0; round < ROUNDS; round++) {
+      List<Integer> attributes = new ArrayList<>(IntStream.range(0, 6).boxed().toList());
+      Collections.shuffle(attributes, random);
+      order.addAll(attributes);
+    }
+    return order;
+  }
+
+  /**
+   * Returns the names of listed objects. Changes of topics and of running brokers are left out, as
+   * they change no object.
+   */
+  private static Set<String> objectNames(Changes listed) {
+    return listed.changes().stream()
+        .filter(change -> change.action() == Action.RESTART || !change.object().startsWith("Pod "))
+        .map(Change::object)
+        .filter(object -> !object.equals("all brokers") && !object.startsWith("Topic "))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the objects that were changed, created or deleted. New pods aren't among them. */
+  private static Set<String> differing(Map<String, Object> before, Map<String, Object> after) {
+    Set<String> differing = new TreeSet<>(before.keySet());
+    after.keySet().stream().filter(name -> !name.startsWith("Pod ")).forEach(differing::add);
+    differing.removeIf(name -> Objects.equals(before.get(name), after.get(name)));
+    return differing;
+  }
+
+  /** Returns the content of each object of the cluster, and the UID of each pod. */
+  private Map<String, Object> objects() {
+    Map<String, Object> objects = new TreeMap<>();
+    objects.put(
+        "Namespace " + NAME,
+        real.client().namespaces().withName(NAME).get().getMetadata().getLabels());
+    V1.forEach(kind -> add("v1", kind, objects));
+    add("apps/v1", "StatefulSet", objects);
+    add("policy/v1", "PodDisruptionBudget", objects);
+    return objects;
+  }
+
+  private void add(String version, String kind, Map<String, Object> objects) {
+    for (GenericKubernetesResource object :
+        real.client()
+            .genericKubernetesResources(version, kind)
+            .inNamespace(NAME)
+            .withLabel("app.kubernetes.io/instance", NAME)
+            .list()
+            .getItems()) {
+      String name = object.getMetadata().getName();
+      if (kind.equals("Pod")) {
+        objects.put("Pod " + name, object.getMetadata().getUid());
+      } else {
+        Map<String, Object> content = new HashMap<>(object.getAdditionalProperties());
+        content.remove("status");
+        content.put("labels", object.getMetadata().getLabels());
+        objects.put(kind + " " + NAME + "/" + name, content);
+      }
+    }
+  }
+}

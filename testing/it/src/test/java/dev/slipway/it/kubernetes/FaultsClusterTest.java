@@ -1,0 +1,360 @@
+package dev.slipway.it.kubernetes;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.it.embedded.Until;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Progress;
+import dev.slipway.kubernetes.manifest.Patches;
+import dev.slipway.testing.Repeat;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that the error of a failed deployment names the node, the condition and the cause. */
+@Tag("cluster")
+@Tag("part-failures")
+class FaultsClusterTest {
+
+  private final List<Progress> progress = new CopyOnWriteArrayList<>();
+  @RegisterExtension final RealCluster real = RealCluster.connect();
+
+  private KubernetesTarget target() {
+    return real.target().progress(progress::add);
+  }
+
+  private void assertProgressContains(String text) {
+    assertThat(progress).extracting(Progress::message).anyMatch(message -> message.contains(text));
+  }
+
+  @Test
+  void reportsMissingImageAndUnboundVolume() {
+    ClusterSpec spec =
+        cluster("fault-pull")
+            .kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi", "no-such-class")))
+            .kafka(kafka -> kafka.brokers(1).image("registry.invalid/kafka:none"))
+            .build();
+
+    real.registerNamespace(spec.name());
+    TimedOut.assertError(
+        target(),
+        spec,
+        error -> {
+          error
+              .hasMessageContaining("fault-pull-broker-0")
+              .hasMessageContaining("registry.invalid/kafka:none")
+              .hasMessageContaining("Failed")
+              .hasMessageContaining("fault-pull-controller-0")
+              .hasMessageContaining("no-such-class");
+          assertProgressContains("ImagePull");
+          assertProgressContains("unbound");
+        });
+  }
+
+  @Test
+  void failsEarlyForInvalidImageName() {
+    ClusterSpec spec = cluster("fault-image").kraft().kafka(1).build();
+    KubernetesTarget target =
+        target()
+            .patched(
+                Patches.none()
+                    .patch(
+                        StatefulSet.class,
+                        "fault-image-broker",
+                        set -> {
+                          set.getSpec()
+                              .getTemplate()
+                              .getSpec()
+                              .getContainers()
+                              .get(0)
+                              .setImage("NO:such:name");
+                          return set;
+                        }));
+    real.registerNamespace("fault-image");
+
+    assertThatThrownBy(() -> target.deploy(spec))
+        .isInstanceOf(NotReadyException.class)
+        .hasMessageContaining("can't serve")
+        .hasMessageContaining("InvalidImageName");
+  }
+
+  @Test
+  void failsEarlyForInvalidBrokerSettings() {
+    ClusterSpec spec =
+        cluster("fault-setting")
+            .zookeeper(1)
+            .kafka(kafka -> kafka.brokers(1).setting("inter.broker.protocol.version", "9.9"))
+            .build();
+
+    real.registerNamespace(spec.name());
+    assertThatThrownBy(() -> target().deploy(spec))
+        .isInstanceOf(NotReadyException.class)
+        .hasMessageContaining("fault-setting-broker-0")
+        .hasMessageContaining("can't serve")
+        .hasMessageContaining("the broker refuses its settings")
+        .hasMessageContaining("inter.broker.protocol.version");
+  }
+
+  @Test
+  void failsEarlyForExceededQuota() throws Exception {
+    real.createNamespace("fault-quota");
+    real.client()
+        .resource(
+            new ResourceQuotaBuilder()
+                .withNewMetadata()
+                .withNamespace("fault-quota")
+                .withName("no-pod")
+                .endMetadata()
+                .withNewSpec()
+                .addToHard("pods", new Quantity("0"))
+                .endSpec()
+                .build())
+        .create();
+    // A quota applies once it has a status.
+    Until.met(
+        () -> {
+          var status =
+              real.client()
+                  .resourceQuotas()
+                  .inNamespace("fault-quota")
+                  .withName("no-pod")
+                  .require()
+                  .getStatus();
+          return status != null && status.getUsed().containsKey("pods");
+        });
+    ClusterSpec spec =
+        cluster("fault-quota").kraft().kafka(1).inExistingNamespace("fault-quota").build();
+
+    assertThatThrownBy(() -> target().deploy(spec))
+        .isInstanceOf(NotReadyException.class)
+        .hasMessageContaining("can't serve")
+        .hasMessageContaining("exceeded quota: no-pod");
+    assertProgressContains("exceeded quota");
+  }
+
+  @Test
+  void failsEarlyForDenyingWebhook(@TempDir Path folder) throws Exception {
+    // Some API servers of 1.20 are built without support for webhooks.
+    assumeMinorVersion(25);
+    real.createNamespace("fault-webhook");
+    ClusterSpec spec =
+        cluster("fault-webhook").kraft().kafka(1).inExistingNamespace("fault-webhook").build();
+
+    try (DenyingWebhook webhook =
+        DenyingWebhook.of(real.client(), "fault-webhook", "not on a Thursday", folder)) {
+      assertThatThrownBy(() -> target().deploy(spec))
+          .isInstanceOf(NotReadyException.class)
+          .hasMessageContaining("can't serve")
+          .hasMessageContaining("denied the request: not on a Thursday");
+      assertProgressContains("denied the request");
+      assertThat(webhook.denied()).isPositive();
+    }
+    target().deploy(spec).close();
+  }
+
+  private void assumeMinorVersion(int minimum) {
+    String minor = real.client().getKubernetesVersion().getMinor();
+    assumeThat(Integer.parseInt(minor.replaceAll("\\D", "")))
+        .as("minor version of Kubernetes")
+        .isGreaterThanOrEqualTo(minimum);
+  }
+
+  @Test
+  void explainsPodSecurityViolationOfMesh() {
+    // Pod Security is enforced by default from 1.25 on.
+    assumeMinorVersion(25);
+    real.createNamespace("fault-level");
+    real.client()
+        .namespaces()
+        .withName("fault-level")
+        .edit(
+            namespace -> {
+              namespace
+                  .getMetadata()
+                  .getLabels()
+                  .put("pod-security.kubernetes.io/enforce", "restricted");
+              return namespace;
+            });
+    ClusterSpec spec =
+        cluster("fault-level").kraft().kafka(1).inExistingNamespace("fault-level").build();
+    KubernetesTarget injecting =
+        target()
+            .patched(
+                Patches.none()
+                    .patch(
+                        StatefulSet.class,
+                        "fault-level-broker",
+                        set -> {
+                          set.getSpec()
+                              .getTemplate()
+                              .getSpec()
+                              .getInitContainers()
+                              .add(istioInitContainer());
+                          return set;
+                        }));
+
+    assertThatThrownBy(() -> injecting.deploy(spec))
+        .isInstanceOf(NotReadyException.class)
+        .hasMessageContaining("can't serve")
+        .hasMessageContaining("violates PodSecurity")
+        .hasMessageContaining("istio-cni");
+  }
+
+  /** Returns an init container like the one that Istio's webhook adds. */
+  private static Container istioInitContainer() {
+    return new ContainerBuilder()
+        .withName("istio-init")
+        .withImage("busybox:1.36")
+        .withNewSecurityContext()
+        .withNewCapabilities()
+        .withAdd("NET_ADMIN", "NET_RAW")
+        .endCapabilities()
+        .withRunAsUser(0L)
+        .withRunAsNonRoot(false)
+        .endSecurityContext()
+        .build();
+  }
+
+  @Test
+  void reportsUnschedulablePod() {
+    ClusterSpec spec =
+        cluster("fault-place")
+            .zookeeper(1)
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(1)
+                        .placement(placement -> placement.nodeSelector("no-such", "label")))
+            .build();
+
+    real.registerNamespace(spec.name());
+    TimedOut.assertError(
+        target(),
+        spec,
+        error ->
+            error
+                .hasMessageContaining("fault-place-broker-0")
+                .hasMessageContaining("Unschedulable")
+                .hasMessageNotContaining("fault-place-zookeeper-0:"));
+    assertProgressContains("Unschedulable");
+  }
+
+  @Test
+  @Repeat
+  void reportsMissingZooKeeperQuorum() {
+    // Without this field, servers that aren't ready can't find each other, and so never become
+    // ready.
+    KubernetesTarget target =
+        target()
+            .patched(
+                Patches.none()
+                    .patch(
+                        Service.class,
+                        "fault-quorum-zookeeper",
+                        service -> {
+                          service.getSpec().setPublishNotReadyAddresses(false);
+                          return service;
+                        }));
+    real.registerNamespace("fault-quorum");
+
+    TimedOut.assertError(
+        target,
+        cluster("fault-quorum").zookeeper(3).kafka(1).build(),
+        error ->
+            error
+                .hasMessageContaining("fault-quorum-zookeeper-0: it runs, but is not ready yet")
+                .hasMessageContaining(
+                    "no quorum: it returns 'This ZooKeeper instance is not currently"));
+  }
+
+  @Test
+  @Repeat
+  void explainsWrongClusterDomain() {
+    ClusterSpec spec = cluster("fault-domain").zookeeper(3).kafka(1).build();
+    real.registerNamespace(spec.name());
+
+    TimedOut.assertError(
+        target().clusterDomain("corp.example"),
+        spec,
+        error -> {
+          error
+              .hasMessageContaining("fault-domain-zookeeper.fault-domain.svc.corp.example")
+              .hasMessageContaining("set KubernetesTarget.clusterDomain(...)");
+          assertProgressContains("clusterDomain(...)");
+        });
+  }
+
+  @Test
+  void refusesNodePortOutsideRangeBeforeAnyChange() {
+    ClusterSpec spec =
+        cluster("fault-port")
+            .zookeeper(1)
+            .kafka(2)
+            .expose(nodePortPerBroker().from(29_000).host("192.0.2.1"))
+            .build();
+    real.registerNamespace(spec.name());
+
+    assertThatThrownBy(() -> target().deploy(spec))
+        .isInstanceOf(ApplyException.class)
+        .hasMessageContaining("nothing was changed")
+        .hasMessageContaining("fault-port-broker-1-external")
+        .hasMessageContaining("nodePort 29001 (expected: within 30000-32767")
+        .hasMessageContaining("set another port");
+    assertThat(real.client().namespaces().withName("fault-port").get()).isNull();
+    assertThatThrownBy(() -> target().nodePorts(30_000, 32_767).deploy(spec))
+        .isInstanceOf(InvalidPlanException.class)
+        .hasMessageContaining("PLAN-021");
+  }
+
+  @Test
+  @Repeat
+  void explainsMissingZooKeeperVolumes() {
+    real.registerNamespace("fault-mixed");
+    ClusterSpec spec =
+        cluster("fault-mixed")
+            .zookeeper(zookeeper -> zookeeper.servers(1).storage(persistent("1Gi")))
+            .kafka(kafka -> kafka.brokers(1).storage(persistent("1Gi")))
+            .build();
+    target().deploy(spec).delete();
+    real.client()
+        .persistentVolumeClaims()
+        .inNamespace("fault-mixed")
+        .withLabels(Map.of("app.kubernetes.io/component", NodeRole.ZOOKEEPER.word()))
+        .delete();
+    int written = real.writes();
+
+    assertThatThrownBy(() -> target().deploy(spec))
+        .isInstanceOf(ApplyException.class)
+        .hasMessageContaining("volumes of 1 brokers were kept, but none of ZooKeeper")
+        .hasMessageContaining("nothing was changed");
+    assertThat(real.writes()).isEqualTo(written);
+
+    ClusterSpec withoutMemory =
+        cluster("fault-mixed")
+            .zookeeper(1)
+            .kafka(kafka -> kafka.brokers(1).storage(persistent("1Gi")))
+            .build();
+    assertThatThrownBy(() -> target().deploy(withoutMemory)).isInstanceOf(ApplyException.class);
+  }
+}

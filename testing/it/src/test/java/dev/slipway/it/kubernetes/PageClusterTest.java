@@ -1,0 +1,79 @@
+package dev.slipway.it.kubernetes;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.it.embedded.Until;
+import dev.slipway.it.page.Browser;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.Repeat;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests the page of a cluster on Kubernetes in a browser. */
+@Tag("cluster")
+class PageClusterTest {
+  @RegisterExtension final RealCluster real = RealCluster.connect();
+
+  @Test
+  @Repeat
+  void showsStepsOfAnotherDeploymentAndStopsNodeOnlyIfEnabled() throws Exception {
+    ClusterSpec spec =
+        cluster(real.registerNamespace("shown"))
+            .kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi")))
+            .kafka(kafka -> kafka.brokers(1).storage(persistent("1Gi")).topic("orders"))
+            .build();
+    ClusterSpec changed =
+        cluster(spec)
+            .kafka(
+                kafka ->
+                    kafka
+                        .pod(pod -> pod.label("team", "shop"))
+                        .setting("log.retention.ms", "86400000"))
+            .build();
+    CompletableFuture<Boolean> seen = new CompletableFuture<>();
+    try (Browser browser = new Browser();
+        KubernetesDeployment kafka = real.target().deploy(spec)) {
+      browser.open(kafka.page().url());
+      browser.await("topics", "orders", "all in sync");
+      browser.await("nodes", "shown-controller-0", "running");
+      assertThat(
+              browser.evaluate(
+                  "fetch('stop/shown-broker-0', {method: 'POST'}).then(response => response.status)"))
+          .isEqualTo("404");
+
+      CompletableFuture<Void> deployment =
+          CompletableFuture.runAsync(
+              () ->
+                  real.target()
+                      .progress(
+                          event -> {
+                            if (event.phase().equals("restart")) {
+                              seen.join();
+                            }
+                          })
+                      .deploy(changed)
+                      .close(),
+              task -> new Thread(task).start());
+      browser.await(
+          "steps",
+          "done: apply StatefulSets",
+          "now: restart brokers",
+          "next: change settings of brokers");
+      browser.screenshot("deployment");
+      seen.complete(true);
+      assertThat(deployment).succeedsWithin(Until.LIMIT);
+      browser.await("steps", "No deployment is running.");
+
+      kafka.page().enableFaults();
+      browser.press("kill shown-broker-0");
+      browser.await("nodes", "stopped: ");
+    } finally {
+      seen.complete(false);
+    }
+  }
+}

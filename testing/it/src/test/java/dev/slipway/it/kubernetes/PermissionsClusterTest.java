@@ -1,0 +1,260 @@
+package dev.slipway.it.kubernetes;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.it.embedded.MetadataMode;
+import dev.slipway.it.embedded.Until;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.advice.WaysIn;
+import dev.slipway.kubernetes.advice.WaysIn.Outcome;
+import dev.slipway.kubernetes.advice.WaysIn.Way;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Tests the whole life cycle of a cluster with an account that has only the Role of the
+ * documentation.
+ */
+@Tag("cluster")
+class PermissionsClusterTest {
+  private static final Path ROLE = Path.of("../../docs/kubernetes-role.yaml");
+  private static final String ACCOUNT = "deployer";
+
+  @RegisterExtension final RealCluster real = RealCluster.connect();
+
+  private ClusterSpec spec(String namespace, String... topics) {
+    return spec(MetadataMode.ZOOKEEPER, namespace, topics);
+  }
+
+  private ClusterSpec spec(MetadataMode mode, String namespace, String... topics) {
+    return mode.begin("limited", 1)
+        .kafka(
+            kafka -> {
+              kafka.brokers(1).storage(persistent("1Gi"));
+              for (String topic : topics) {
+                // Less than half of the default, which brokers apply only after a restart.
+                kafka.topic(topic).setting("num.io.threads", "3");
+              }
+            })
+        .expose(nodePortPerBroker().host(nodeAddress()))
+        .inExistingNamespace(namespace)
+        .build();
+  }
+
+  /** Returns an address that a user with permission to read Kubernetes nodes would configure. */
+  private String nodeAddress() {
+    return real.client().nodes().list().getItems().get(0).getStatus().getAddresses().stream()
+        .filter(address -> address.getType().equals("InternalIP"))
+        .findFirst()
+        .orElseThrow()
+        .getAddress();
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.slipway.it.embedded.MetadataMode#zooKeeper")
+  void supportsWholeLifecycleWithDocumentedRole(MetadataMode mode) throws IOException {
+    String name = real.createNamespace(mode.named("limited"));
+    try (KubernetesClient limited = real.clientWithToken(token(name, role()))) {
+      assertThatThrownBy(() -> limited.namespaces().list()).hasMessageContaining("orbidden");
+      KubernetesTarget target = KubernetesTarget.of(limited).readyWithin(Duration.ofMinutes(15));
+
+      target.deploy(spec(mode, name)).close();
+      assertThat(target.diff(spec(mode, name, "added")).isEmpty()).isFalse();
+      target.deploy(spec(mode, name, "added")).close();
+      target
+          .deploy(
+              cluster(spec(mode, name, "added"))
+                  .expose("balanced", loadBalancerPerBroker())
+                  .build())
+          .follow()
+          .close();
+      try (KubernetesDeployment attached = target.attach("limited", name)) {
+        attached.verify(Until.LIMIT).orThrow();
+        attached.deleteWithVolumes();
+      }
+    }
+    assertThat(real.client().pods().inNamespace(name).list().getItems()).isEmpty();
+    assertThat(real.client().services().inNamespace(name).list().getItems()).isEmpty();
+    assertThat(real.client().namespaces().withName(name).get()).isNotNull();
+  }
+
+  @Test
+  void reportsExposuresWithMissingPermissions() throws IOException {
+    real.createNamespace("advised");
+    real.client()
+        .namespaces()
+        .withName("advised")
+        .edit(
+            there ->
+                new NamespaceBuilder(there)
+                    .editMetadata()
+                    .addToLabels("pod-security.kubernetes.io/enforce", "baseline")
+                    .endMetadata()
+                    .build());
+    ClusterSpec spec =
+        cluster("limited").zookeeper(1).kafka(3).inExistingNamespace("advised").build();
+
+    assertThat(outcomes(real.target().checkExposures(spec)))
+        .containsEntry("nodePortPerBroker()", Outcome.WORKS)
+        .containsEntry("sharedNodePort()", Outcome.WORKS)
+        .containsEntry("hostPort()", Outcome.NOT_HERE)
+        .containsKey("loadBalancerPerBroker()");
+    try (KubernetesClient limited = real.clientWithToken(token("advised", role()))) {
+      assertThat(outcomes(KubernetesTarget.of(limited).checkExposures(spec)))
+          .containsEntry("nodePortPerBroker()", Outcome.NOT_HERE)
+          .containsEntry("sharedNodePort()", Outcome.UNCERTAIN)
+          .containsEntry("hostPort()", Outcome.UNCERTAIN)
+          .containsEntry("loadBalancerPerBroker()", Outcome.UNCERTAIN)
+          .containsEntry("no exposure", Outcome.WORKS);
+    }
+  }
+
+  private static Map<String, Outcome> outcomes(WaysIn exposures) {
+    return exposures.ways().stream().collect(Collectors.toMap(Way::exposure, Way::outcome));
+  }
+
+  @Test
+  void reportsMissingLeasePermission() throws IOException {
+    real.createNamespace("leaseless");
+    Role role = role();
+    removePermission(role, "leases", "get");
+    try (KubernetesClient limited = real.clientWithToken(token("leaseless", role))) {
+      assertThatThrownBy(() -> KubernetesTarget.of(limited).deploy(spec("leaseless")))
+          .isInstanceOf(ApplyException.class)
+          .hasMessageContaining("- get leases.coordination.k8s.io in namespace leaseless");
+    }
+  }
+
+  @Test
+  void reportsMissingPermissionsBeforeAnyChange() throws IOException {
+    real.createNamespace("lacking");
+    Role role = role();
+    removePermission(role, "statefulsets", "patch");
+    removePermission(role, "secrets", "list");
+    removePermission(role, "leases", "get");
+    removePermission(role, "pods/portforward", "get");
+    try (KubernetesClient limited = real.clientWithToken(token("lacking", role))) {
+      assertThatThrownBy(() -> KubernetesTarget.of(limited).deploy(spec("lacking")))
+          .isInstanceOf(ApplyException.class)
+          .hasMessageContaining("nothing was changed")
+          .hasMessageContaining("- patch statefulsets.apps in namespace lacking")
+          .hasMessageContaining("- get pods/portforward in namespace lacking")
+          .hasMessageContaining("- list secrets in namespace lacking")
+          .hasMessageContaining("- get leases.coordination.k8s.io in namespace lacking")
+          .hasMessageNotContaining("- get statefulsets");
+    }
+    assertThat(real.client().apps().statefulSets().inNamespace("lacking").list().getItems())
+        .isEmpty();
+    assertThat(
+            real.client().services().inNamespace("lacking").list().getItems().size()
+                + real.client().leases().inNamespace("lacking").list().getItems().size())
+        .isZero();
+  }
+
+  private static Role role() throws IOException {
+    return Serialization.unmarshal(Files.readString(ROLE), Role.class);
+  }
+
+  private static void removePermission(Role role, String resource, String verb) {
+    List<PolicyRule> rules = new ArrayList<>();
+    for (PolicyRule rule : role.getRules()) {
+      if (rule.getResources().contains(resource)) {
+        PolicyRule others = rule.edit().removeFromResources(resource).build();
+        if (!others.getResources().isEmpty()) {
+          rules.add(others);
+        }
+        rules.add(rule.edit().withResources(resource).removeFromVerbs(verb).build());
+      } else {
+        rules.add(rule);
+      }
+    }
+    role.setRules(rules.stream().filter(rule -> !rule.getVerbs().isEmpty()).toList());
+  }
+
+  /** Creates an account with this Role in the namespace, and returns its token. */
+  private String token(String namespace, Role role) {
+    KubernetesClient admin = real.client();
+    role.getMetadata().setNamespace(namespace);
+    admin.resource(role).create();
+    admin
+        .resource(
+            new ServiceAccountBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(ACCOUNT)
+                .endMetadata()
+                .build())
+        .create();
+    admin
+        .resource(
+            new RoleBindingBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(ACCOUNT)
+                .endMetadata()
+                .withNewRoleRef("rbac.authorization.k8s.io", "Role", role.getMetadata().getName())
+                .addNewSubject()
+                .withKind("ServiceAccount")
+                .withNamespace(namespace)
+                .withName(ACCOUNT)
+                .endSubject()
+                .build())
+        .create();
+    Secret secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .withNamespace(namespace)
+            .withName(ACCOUNT + "-long-lived")
+            .addToAnnotations("kubernetes.io/service-account.name", ACCOUNT)
+            .endMetadata()
+            .withType("kubernetes.io/service-account-token")
+            .build();
+    admin.resource(secret).create();
+    String token =
+        admin
+            .secrets()
+            .inNamespace(namespace)
+            .withName(secret.getMetadata().getName())
+            .waitUntilCondition(
+                filled ->
+                    filled != null
+                        && filled.getData() != null
+                        && filled.getData().containsKey("token"),
+                5,
+                TimeUnit.MINUTES)
+            .getData()
+            .get("token");
+    return new String(Base64.getDecoder().decode(token), StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.slipway.it.released;
+
+import dev.slipway.kubernetes.render.SecretSource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesList;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The objects of a cluster in one namespace, as a release left them.
+ *
+ * @param all the objects
+ */
+record StoredObjects(List<HasMetadata> all) implements SecretSource {
+  /** Reads the objects of a state of release {@code 96d3dd9f}. */
+  static StoredObjects of(String state) throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(Release.SECOND.resolve("state/objects.zip"))) {
+      String json = Files.readString(zip.getPath(state + ".json"));
+      return new StoredObjects(
+          new KubernetesSerialization().unmarshal(json, KubernetesList.class).getItems());
+    }
+  }
+
+  @Override
+  public Optional<Secret> secret(String namespace, String name) {
+    return find(Secret.class, name);
+  }
+
+  @Override
+  public Optional<StatefulSet> statefulSet(String namespace, String name) {
+    return find(StatefulSet.class, name);
+  }
+
+  <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
+    return objects(type).filter(object -> object.getMetadata().getName().equals(name)).findFirst();
+  }
+
+  <T> Stream<T> objects(Class<T> type) {
+    return all.stream().filter(type::isInstance).map(type::cast);
+  }
+}
