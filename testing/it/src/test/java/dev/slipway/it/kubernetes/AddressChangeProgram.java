@@ -1,6 +1,5 @@
 package dev.slipway.it.kubernetes;
 
-import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -14,7 +13,7 @@ final class AddressChangeProgram {
 
   public static void main(String[] arguments) {
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
-      KubernetesTarget.of(client)
+      RealCluster.target(client)
           .progress(
               event -> {
                 if (event.message().startsWith("broker 0: ")

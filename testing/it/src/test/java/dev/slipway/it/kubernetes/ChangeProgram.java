@@ -2,7 +2,6 @@ package dev.slipway.it.kubernetes;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -20,7 +19,7 @@ final class ChangeProgram {
     ClusterSpec spec = SpecJson.create().read(Files.readString(Path.of(arguments[0])));
     AtomicInteger left = new AtomicInteger(Integer.parseInt(arguments[1]));
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
-      KubernetesTarget.of(client)
+      RealCluster.target(client)
           .progress(
               messages -> {
                 System.out.println(messages);
@@ -44,13 +43,14 @@ final class ChangeProgram {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
+            "-Djava.util.logging.config.file=src/test/logging.properties",
             "-cp",
             System.getProperty("java.class.path"),
             ChangeProgram.class.getName(),
             spec.toString(),
             Integer.toString(messages))
         .redirectOutput(output.toFile())
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .redirectErrorStream(true)
         .start();
   }
 }

@@ -2,7 +2,6 @@ package dev.slipway.it.kubernetes;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.it.embedded.MetadataMode;
-import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.BufferedReader;
@@ -38,7 +37,7 @@ final class DeployProgram {
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
       ClusterSpec spec = spec(arguments[0], Long.parseLong(arguments[1]));
       System.out.println(START_MESSAGE);
-      KubernetesTarget.of(client).deploy(spec).close();
+      RealCluster.target(client).deploy(spec).close();
     }
   }
 

@@ -51,6 +51,11 @@ final class RealCluster implements AfterEachCallback, AutoCloseable {
 
   /** Returns a target with a time limit that suits a busy computer. */
   KubernetesTarget target() {
+    return target(client);
+  }
+
+  /** Returns a target for another client, with the same time limit. */
+  static KubernetesTarget target(KubernetesClient client) {
     return KubernetesTarget.of(client).readyWithin(Duration.ofMinutes(15));
   }
 

@@ -103,7 +103,7 @@ class StoppedNodesClusterTest {
       again.broker(1).stop();
     }
     try (KubernetesClient delayed = real.clientWithDelayedEvents()) {
-      KubernetesTarget.of(delayed).attach("forgotten").deleteWithVolumes();
+      RealCluster.target(delayed).attach("forgotten").deleteWithVolumes();
       assertThat(pods("forgotten").map(pod -> pod.getMetadata().getName())).isEmpty();
     }
   }

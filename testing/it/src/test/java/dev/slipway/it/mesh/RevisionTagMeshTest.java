@@ -30,7 +30,8 @@ class RevisionTagMeshTest {
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
       MutatingWebhookConfiguration tag = client.resource(tag(client)).serverSideApply();
       ClusterSpec spec = cluster(NAME).kraft().kafka(1).mesh(istio().revision(TAG)).build();
-      try (KubernetesDeployment deployed = KubernetesTarget.of(client).deploy(spec)) {
+      try (KubernetesDeployment deployed =
+          KubernetesTarget.of(client).readyWithin(Until.LIMIT).deploy(spec)) {
         deployed.verify(Until.LIMIT).orThrow();
         assertThat(client.pods().inNamespace(NAME).list().getItems())
             .hasSize(1)
