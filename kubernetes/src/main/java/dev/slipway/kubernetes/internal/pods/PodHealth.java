@@ -141,6 +141,10 @@ public record PodHealth(String reason, boolean permanent) {
 
   /** Returns the id of a container of the pod that ended with an error; empty if there is none. */
   public static Optional<String> ended(Pod pod) {
+    if (pod.getMetadata().getDeletionTimestamp() != null) {
+      // An error during the shutdown says nothing about the pod that replaces this one.
+      return Optional.empty();
+    }
     return containers(pod).stream()
         .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
         .filter(state -> state != null && state.getTerminated() != null)

@@ -38,6 +38,30 @@ class PodHealthTest {
   }
 
   @Test
+  void ignoresErrorOfPodThatIsBeingDeleted() {
+    PodBuilder failed =
+        new PodBuilder(pod("False", LATER))
+            .withNewMetadata()
+            .endMetadata()
+            .editStatus()
+            .addNewContainerStatus()
+            .withNewState()
+            .withNewTerminated()
+            .withExitCode(1)
+            .withContainerID("first")
+            .endTerminated()
+            .endState()
+            .endContainerStatus()
+            .endStatus();
+
+    assertThat(PodHealth.ended(failed.build())).contains("first");
+    assertThat(
+            PodHealth.ended(
+                failed.editMetadata().withDeletionTimestamp(LATER).endMetadata().build()))
+        .isEmpty();
+  }
+
+  @Test
   void ignoresPodThatWasNeverReady() {
     assertThat(PodHealth.lapsed(pod("False", POD_STARTED))).isFalse();
   }
