@@ -109,7 +109,7 @@ class MeshMigrationClusterTest {
 
   /** Records which policies are in force while each pod restarts. */
   private void recordPolicies(Progress step, List<String> policies) {
-    if (step.phase().equals("restart")) {
+    if (step.phase().equals("restart") && !step.message().contains(" waits: ")) {
       policies.add(
           modes("crossing") + " " + objects(SECURITY, "AuthorizationPolicy", "crossing").size());
     }

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests invariants of all plans. */
@@ -320,8 +319,8 @@ class MatrixTest {
     return Integer.parseInt(broker.config().value(key).orElseThrow());
   }
 
+  /** Runs as a test of {@link WholeMatrixTest}. */
   @Repeat
-  @Tag("thorough")
   @Test
   void readsEveryPlanFromJson() {
     PlanJson json = PlanJson.of(SpecJson.create());
