@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The default number of replicas has changed, and it is a controller without a volume, but
  *       not the only one.
  *   <li>{@code kubectl rollout restart} was called after the pod was created.
- *   <li>It is a broker, and the only ZooKeeper server has no volume and restarts. ZooKeeper refuses
- *       clients that have seen later changes than the server.
+ *   <li>It is a broker, and the only ZooKeeper server or controller has no volume and restarts. A
+ *       broker that has seen later metadata can't use the new one.
  * </ul>
  *
  * <p>Two other reasons are known only to running servers, and are handled where they occur: {@code
@@ -64,16 +64,26 @@ public final class OutdatedPods {
   }
 
   /**
-   * Checks whether the only ZooKeeper server has no volume and has to restart, or has restarted in
-   * an interrupted deployment.
+   * Checks whether the only ZooKeeper server or controller has no volume and has to restart, or has
+   * restarted in an interrupted deployment.
    */
   public static boolean losesMetadata(
       RenderedPlan rendered, Map<String, Pod> pods, ExistingObjects observed) {
-    return rendered.isAloneWithoutVolume(NodeRole.ZOOKEEPER)
-        && (!of(rendered, NodeRole.ZOOKEEPER, pods, observed).isEmpty()
+    NodeRole quorum = quorumRole(rendered);
+    return rendered.isAloneWithoutVolume(quorum)
+        && (!of(rendered, quorum, pods, observed).isEmpty()
             || observed
                 .all(ConfigMap.class)
                 .anyMatch(owner -> !AnnotationKey.METADATA_LOST.of(owner).isEmpty()));
+  }
+
+  /** Returns the term for a node with the metadata: a ZooKeeper server, or else a controller. */
+  public static String quorumNode(RenderedPlan rendered) {
+    return quorumRole(rendered) == NodeRole.ZOOKEEPER ? "ZooKeeper server" : "controller";
+  }
+
+  private static NodeRole quorumRole(RenderedPlan rendered) {
+    return rendered.plan().servers().isEmpty() ? NodeRole.CONTROLLER : NodeRole.ZOOKEEPER;
   }
 
   /**

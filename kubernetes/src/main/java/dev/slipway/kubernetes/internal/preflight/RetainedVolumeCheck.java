@@ -31,9 +31,10 @@ public final class RetainedVolumeCheck {
   private RetainedVolumeCheck() {}
 
   /**
-   * Refuses a restart of the only ZooKeeper server without a volume if brokers have volumes. It
-   * would lose the id of the cluster, and brokers refuse the data of another cluster. If no broker
-   * serves, the deployment may correct a specification with which the cluster never started.
+   * Refuses a restart of the only ZooKeeper server or controller without a volume if brokers have
+   * volumes. It would lose the id of the cluster, and brokers refuse the data of another cluster.
+   * If no broker serves, the deployment may correct a specification with which the cluster never
+   * started.
    */
   public static void checkRestart(Difference difference) {
     RenderedPlan rendered = difference.rendered();
@@ -50,13 +51,17 @@ public final class RetainedVolumeCheck {
     if (brokersHaveVolumes
         && hasServed
         && OutdatedPods.losesMetadata(rendered, difference.pods(), difference.observed())) {
+      String node = OutdatedPods.quorumNode(rendered);
       throw new ApplyException(
           "Cluster '"
               + rendered.plan().name()
-              + "': the only ZooKeeper server has to restart and has no volume (expected: it has"
-              + " one, as the brokers do; without its metadata they refuse their data); nothing was"
-              + " changed\n  fix: leave the change out, or back up the topics and restore them into a"
-              + " new cluster whose ZooKeeper has storage(persistent(...))");
+              + "': the only "
+              + node
+              + " has to restart and has no volume (expected: it has one, as the brokers do; without"
+              + " its metadata they refuse their data); nothing was changed\n  fix: leave the change"
+              + " out, or back up the topics and restore them into a new cluster whose "
+              + node
+              + " has storage(persistent(...))");
     }
   }
 

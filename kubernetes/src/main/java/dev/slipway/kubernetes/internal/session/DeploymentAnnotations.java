@@ -63,8 +63,8 @@ public final class DeploymentAnnotations {
     FROM_ONE_BROKER("slipway.dev/grown-from-one-broker"),
 
     /**
-     * A marker that the only ZooKeeper server restarts without its data, so that all brokers have
-     * to restart, too.
+     * A marker that the only ZooKeeper server or controller restarts without its data, so that all
+     * brokers have to restart, too.
      */
     METADATA_LOST("slipway.dev/metadata-lost"),
 

@@ -68,7 +68,9 @@ public final class RestartPods implements DeploymentStep {
     Map<String, Pod> pods = difference.pods();
     return OutdatedPods.of(difference.rendered(), role, pods, difference.observed()).contains(pod)
         ? "it was created with another template or configuration"
-        : "the only ZooKeeper server restarts and has no volume, so the cluster begins anew";
+        : "the only "
+            + OutdatedPods.quorumNode(difference.rendered())
+            + " restarts and has no volume, so the cluster begins anew";
   }
 
   @Override
@@ -78,6 +80,8 @@ public final class RestartPods implements DeploymentStep {
       List<String> outdated = pods.outdated(workload.role());
       if (workload.role() == NodeRole.ZOOKEEPER) {
         restartServers(workload, outdated, rollout);
+      } else if (workload.role() == NodeRole.CONTROLLER && losesMetadata(rollout)) {
+        restartWithBrokers(workload, outdated, rollout);
       } else {
         boolean later = rollout.restartsBrokersLater();
         pods.restart()
@@ -98,26 +102,40 @@ public final class RestartPods implements DeploymentStep {
   private static void restartServers(WorkloadPlan servers, List<String> outdated, Rollout rollout) {
     DeployContext context = rollout.context();
     PodOperations pods = rollout.pods();
-    boolean losesMetadata =
-        OutdatedPods.losesMetadata(
-            rollout.difference().rendered(), pods.watch().pods(), rollout.difference().observed());
-    if (losesMetadata && outdated.stream().anyMatch(pods.readiness()::serves)) {
-      // The server may start without data; diff reports this loss.
-      new ExemptNodes(context.client(), servers).write(Set.copyOf(outdated));
-    }
-    DeploymentAnnotations notes = new DeploymentAnnotations(context.client(), rollout.plan());
-    if (losesMetadata) {
-      notes.write(AnnotationKey.METADATA_LOST, Set.of("true"));
-    }
-    pods.restart().run(servers, outdated);
-    if (losesMetadata) {
-      // The brokers can't connect to the new server, so all of them restart together.
-      pods.restart().killAndRestart(rollout.plan().workload(NodeRole.BROKER).orElseThrow());
-      notes.write(AnnotationKey.METADATA_LOST, Set.of());
+    if (losesMetadata(rollout)) {
+      if (outdated.stream().anyMatch(pods.readiness()::serves)) {
+        // The server may start without data; diff reports this loss.
+        new ExemptNodes(context.client(), servers).write(Set.copyOf(outdated));
+      }
+      restartWithBrokers(servers, outdated, rollout);
+    } else {
+      pods.restart().run(servers, outdated);
     }
     ZooKeeperServerRemoval leaving = ZooKeeperServerRemoval.of(rollout.difference());
     context.applier().apply(leaving.set().stream().toList());
     pods.readiness().gone(leaving.pods());
-    ZooKeeperResizer.end(rollout.plan().spec(), notes);
+    ZooKeeperResizer.end(
+        rollout.plan().spec(), new DeploymentAnnotations(context.client(), rollout.plan()));
+  }
+
+  private static boolean losesMetadata(Rollout rollout) {
+    return OutdatedPods.losesMetadata(
+        rollout.difference().rendered(),
+        rollout.pods().watch().pods(),
+        rollout.difference().observed());
+  }
+
+  /**
+   * Restarts the only node with the metadata, then all brokers together: they can't use the new
+   * one.
+   */
+  private static void restartWithBrokers(
+      WorkloadPlan quorum, List<String> outdated, Rollout rollout) {
+    DeploymentAnnotations notes =
+        new DeploymentAnnotations(rollout.context().client(), rollout.plan());
+    notes.write(AnnotationKey.METADATA_LOST, Set.of("true"));
+    rollout.pods().restart().run(quorum, outdated);
+    rollout.pods().restart().killAndRestart(rollout.plan().workload(NodeRole.BROKER).orElseThrow());
+    notes.write(AnnotationKey.METADATA_LOST, Set.of());
   }
 }

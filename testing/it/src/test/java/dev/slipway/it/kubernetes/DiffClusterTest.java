@@ -160,6 +160,42 @@ class DiffClusterTest {
     }
   }
 
+  @Test
+  @Repeat
+  void restartsBrokersIfOnlyControllerLosesData() {
+    ClusterSpec before = cluster(real.registerNamespace("lone")).kraft(1).kafka(1).build();
+    ClusterSpec after = withChangedController(before);
+    real.target().deploy(before).close();
+
+    assertThat(real.target().diff(after).changes())
+        .filteredOn(change -> change.action() == Action.RESTART)
+        .extracting(Change::object)
+        .containsExactly("Pod lone-controller-0", "Pod lone-broker-0");
+    try (KubernetesDeployment changed = real.target().deploy(after)) {
+      changed.verify(Until.LIMIT).orThrow();
+    }
+  }
+
+  @Test
+  void refusesRestartOfOnlyControllerWithoutVolume() {
+    ClusterSpec before =
+        cluster(real.registerNamespace("lone-kept"))
+            .kraft(1)
+            .kafka(kafka -> kafka.brokers(1).storage(persistent("1Gi")))
+            .build();
+    real.target().deploy(before).close();
+
+    assertThatThrownBy(() -> real.target().deploy(withChangedController(before)))
+        .isInstanceOf(ApplyException.class)
+        .hasMessageContaining("the only controller has to restart and has no volume");
+  }
+
+  private static ClusterSpec withChangedController(ClusterSpec spec) {
+    return cluster(spec)
+        .kraft(kraft -> kraft.controllers(1).setting("queued.max.requests", "400"))
+        .build();
+  }
+
   /** Returns every attribute once a round, in random order. */
   private static List<Integer> order(Random random) {
     List<Integer> order = new ArrayList<>();

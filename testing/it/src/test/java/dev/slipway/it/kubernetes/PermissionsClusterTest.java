@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.it.embedded.MetadataMode;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -58,7 +59,12 @@ class PermissionsClusterTest {
   }
 
   private ClusterSpec spec(MetadataMode mode, String namespace, String... topics) {
-    return mode.begin("limited", 1)
+    // The setting below also restarts a controller, so it needs a volume.
+    NeedsKafka quorum =
+        mode == MetadataMode.CONTROLLERS
+            ? cluster("limited").kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi")))
+            : mode.begin("limited", 1);
+    return quorum
         .kafka(
             kafka -> {
               kafka.brokers(1).storage(persistent("1Gi"));
