@@ -18,6 +18,8 @@ jobs:
         include:
           - os: ubuntu-latest
             java: 25
+            # The formatter that runs on JDK 17 doesn't run on 25.
+            options: -DskipChecks
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -27,7 +29,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B -ntp verify
+      - run: mvn -B -ntp verify ${{ matrix.options }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
