@@ -280,6 +280,15 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <!-- Classes of core bear these annotations. Javadoc and the compiler of JDK 25 warn in other modules if they are missing. -->
+    <dependency>
+      <groupId>org.immutables</groupId>
+      <artifactId>value</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <pluginManagement>
       <plugins>
@@ -523,14 +532,6 @@
             <!-- The packages that are named internal, or have only types with @API(status = INTERNAL). -->
             <excludePackageNames>*.internal,*.internal.*,dev.slipway.core.configuration,dev.slipway.core.loading,dev.slipway.core.replica,dev.slipway.core.security,dev.slipway.core.settings,dev.slipway.core.style,dev.slipway.node.*,org.*</excludePackageNames>
             <!-- No module path: Kafka's kafka_2.13.jar has no name that is a module's. -->
-            <!-- Classes of core bear annotations of it. -->
-            <additionalDependencies>
-              <additionalDependency>
-                <groupId>org.immutables</groupId>
-                <artifactId>value</artifactId>
-                <version>${immutables.version}</version>
-              </additionalDependency>
-            </additionalDependencies>
             <legacyMode>true</legacyMode>
             <notimestamp>true</notimestamp>
             <!-- Else it has the year of the build. -->

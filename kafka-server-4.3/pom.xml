@@ -95,7 +95,7 @@
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
               <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
-              <excludeGroupIds>dev.slipway,org.apiguardian</excludeGroupIds>
+              <excludeGroupIds>dev.slipway,org.apiguardian,org.immutables</excludeGroupIds>
               <!--
                 What no node loads: command line tools (argparse4j, jackson-*csv/jdk8/yaml, snakeyaml), what commons-validator needs for XML
                 rules only, and compile-time macros (scala-reflect, annotations).

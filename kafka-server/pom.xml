@@ -92,7 +92,7 @@
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
               <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
-              <excludeGroupIds>dev.slipway,org.apiguardian</excludeGroupIds>
+              <excludeGroupIds>dev.slipway,org.apiguardian,org.immutables</excludeGroupIds>
               <!--
                 What neither a broker nor a ZooKeeper server loads: command line tools (argparse4j, commons-cli, jackson-*csv/jdk8/scala, paranamer),
                 what commons-validator needs for XML rules only, compile-time macros (scala-reflect, scala-collection-compat, annotations),

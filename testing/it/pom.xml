@@ -218,12 +218,6 @@
       <artifactId>apiguardian-api</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The compiler of JDK 25 reads these annotations of classes of core, and warns if they are missing. -->
-    <dependency>
-      <groupId>org.immutables</groupId>
-      <artifactId>value</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
