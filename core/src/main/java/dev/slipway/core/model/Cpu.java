@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record Cpu(int millis) {
   private static final Pattern MILLIS = Pattern.compile("(\\d{1,8})m");
-  private static final Pattern CORES = Pattern.compile("(\\d{1,5})(?:\\.(\\d{1,3}))?");
+  private static final Pattern CORES = Pattern.compile("(\\d{1,5}|(?=\\.))(?:\\.(\\d{1,3}))?");
 
   /** Rejects less than one thousandth. */
   public Cpu {
@@ -43,7 +43,7 @@ public record Cpu(int millis) {
     }
     String fraction = cores.group(2) == null ? "" : cores.group(2);
     return new Cpu(
-        Integer.parseInt(cores.group(1)) * 1_000
+        Integer.parseInt("0" + cores.group(1)) * 1_000
             + Integer.parseInt((fraction + "000").substring(0, 3)));
   }
 

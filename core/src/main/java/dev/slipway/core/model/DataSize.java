@@ -5,14 +5,15 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * An amount of memory or disk space.
  *
- * <p>The text format is that of Kubernetes: {@code 512Mi}, {@code 1.5Gi}, {@code 10G}, or a plain
- * number of bytes. Fractions of a byte are rounded up.
+ * <p>The text format is that of Kubernetes: {@code 512Mi}, {@code 1.5Gi}, {@code 10G}, {@code 1e9},
+ * or a plain number of bytes. Fractions of a byte are rounded up.
  *
  * @param bytes the number of bytes; at least 1
  * @see <a
@@ -21,7 +22,8 @@ import java.util.regex.Pattern;
  */
 public record DataSize(long bytes) {
   private static final Pattern FORM =
-      Pattern.compile("(\\d{1,18}(?:\\.\\d{1,18})?)(Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?");
+      Pattern.compile(
+          "(\\d{1,18}(?:\\.\\d{1,18})?|\\.\\d{1,18})(?:(Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)|([eE][-+]?\\d{1,2}))?");
 
   /**
    * The form of sizes in JVM options and in common notation: {@code -Xmx2g}, {@code 512m}, {@code 2
@@ -56,7 +58,7 @@ public record DataSize(long bytes) {
     long factor = form.group(2) == null ? 1 : Unit.valueOf(form.group(2)).bytes;
     try {
       return new DataSize(
-          new BigDecimal(form.group(1))
+          new BigDecimal(form.group(1) + Objects.requireNonNullElse(form.group(3), ""))
               .multiply(BigDecimal.valueOf(factor))
               .setScale(0, RoundingMode.CEILING)
               .longValueExact());

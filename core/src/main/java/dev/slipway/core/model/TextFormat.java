@@ -93,9 +93,10 @@ public enum TextFormat {
       case HOST, IP_ADDRESS -> host(trim(text));
       case HOST_TEMPLATE -> withoutLastDot(trim(text));
       case TAINT_EFFECT -> effect(trim(text));
+      case HOST_AND_PORT -> server(trim(text));
       case CONNECT_STRING ->
           List.of(text.split(",", -1)).stream()
-              .map(TextFormat::trim)
+              .map(server -> server(trim(server)))
               .collect(Collectors.joining(","));
       default -> trim(text);
     };
@@ -123,6 +124,10 @@ public enum TextFormat {
     return text.startsWith("[") && text.endsWith("]")
         ? text.substring(1, text.length() - 1)
         : withoutLastDot(text);
+  }
+
+  private static String server(String hostAndPort) {
+    return hostAndPort.replaceFirst("(?<=\\w)\\.(?=:\\d+$)", "");
   }
 
   private static String withoutLastDot(String host) {

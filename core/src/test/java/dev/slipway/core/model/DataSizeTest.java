@@ -72,4 +72,14 @@ class DataSizeTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("size: 0 bytes (expected: >= 1)");
   }
+
+  @Test
+  void readsExponentsAndLeadingDots() {
+    assertThat(DataSize.of("1e9")).isEqualTo(DataSize.of("1G"));
+    assertThat(DataSize.of("1.5E+3")).isEqualTo(new DataSize(1_500));
+    assertThat(DataSize.of(".5Gi")).isEqualTo(DataSize.mebibytes(512));
+    assertThat(Cpu.of(".5")).isEqualTo(new Cpu(500));
+    assertThatThrownBy(() -> DataSize.of("1e99")).hasMessageContaining("< 8Ei");
+    assertThatThrownBy(() -> DataSize.of("1e3Gi")).hasMessageContaining("a number with");
+  }
 }

@@ -45,6 +45,8 @@ class TextFormatTest {
     "HOST_TEMPLATE,kafka-{id}.example.com.,kafka-{id}.example.com",
     "IP_ADDRESS,[::1],::1",
     "CONNECT_STRING,'zk-0:2181, zk-1:2181','zk-0:2181,zk-1:2181'",
+    "CONNECT_STRING,'zk-0.zk.:2181,[::1]:2181','zk-0.zk:2181,[::1]:2181'",
+    "HOST_AND_PORT,alerts.example.com.:9093,alerts.example.com:9093",
     "TAINT_EFFECT,noschedule,NoSchedule",
     "TAINT_EFFECT,NoRun,NoRun",
     "LABEL_VALUE,v1,v1"

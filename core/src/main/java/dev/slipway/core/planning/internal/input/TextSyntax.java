@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.input;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Validates texts against the syntax that Kubernetes, Kafka and ZooKeeper require. */
@@ -44,7 +45,7 @@ public final class TextSyntax {
   private static final String PATH_PART = "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*";
   private static final Pattern IMAGE =
       Pattern.compile(
-          ("(?:" + HOST_PART + "(?:\\." + HOST_PART + ")*(?::\\d{1,5})?/)?")
+          ("(?:(?:" + HOST_PART + "(?:\\." + HOST_PART + ")*|\\[([0-9a-fA-F:]+)])(?::\\d{1,5})?/)?")
               + (PATH_PART + "(?:/" + PATH_PART + ")*")
               + "(?::\\w[\\w.-]{0,127})?(?:@sha256:[0-9a-f]{64})?");
   private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
@@ -165,7 +166,10 @@ public final class TextSyntax {
   }
 
   public static boolean isImage(String reference) {
-    return reference.length() <= 512 && IMAGE.matcher(reference).matches();
+    Matcher image = IMAGE.matcher(reference);
+    return reference.length() <= 512
+        && image.matches()
+        && (image.group(1) == null || isIpv6(image.group(1)));
   }
 
   /** Returns whether a text is a valid image reference without a tag and without a digest. */

@@ -286,4 +286,11 @@ class TextSyntaxTest {
   void detectsImagesWithoutTag(String image, boolean without) {
     assertThat(TextSyntax.isImageWithoutTag(image)).isEqualTo(without);
   }
+
+  @Test
+  void acceptsRegistryWithIpv6Address() {
+    assertThat(TextSyntax.isImage("[fd00::1]:5000/apache/kafka:3.9.2")).isTrue();
+    assertThat(TextSyntax.isImageWithoutTag("[fd00::1]/kafka")).isTrue();
+    assertThat(TextSyntax.isImage("[fd00:1]/kafka:3.9.2")).isFalse();
+  }
 }
