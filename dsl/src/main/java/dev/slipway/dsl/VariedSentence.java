@@ -44,9 +44,9 @@ public interface VariedSentence extends MeshlessSentence {
   VariedSentence kraft(Consumer<? super KraftSpec.Builder> described);
 
   /**
-   * Sets the number of KRaft controllers. Controllers that replace ZooKeeper get its storage, or
-   * that of the brokers if the servers aren't Slipway's, and the image pull secrets of the brokers.
-   * Deploying the result migrates the cluster.
+   * Sets the number of KRaft controllers. Controllers that replace ZooKeeper get its storage,
+   * placement and resources, and the image pull secrets of the brokers. If the servers aren't
+   * Slipway's, they get the storage of the brokers. Deploying the result migrates the cluster.
    *
    * @throws IllegalArgumentException if the number is less than 1
    * @throws IllegalStateException if the quorum is set twice
@@ -58,11 +58,15 @@ public interface VariedSentence extends MeshlessSentence {
     }
     NodeSpec former = spec.quorum() instanceof NodeSpec nodes ? nodes : spec.kafka();
     return kraft(
-        kraft ->
-            kraft
-                .controllers(controllers)
-                .storage(former.storage())
-                .pod(pod -> spec.kafka().pod().imagePullSecrets().forEach(pod::imagePullSecret)));
+        kraft -> {
+          kraft
+              .controllers(controllers)
+              .storage(former.storage())
+              .pod(pod -> spec.kafka().pod().imagePullSecrets().forEach(pod::imagePullSecret));
+          if (former instanceof ZooKeeperSpec) {
+            kraft.placement(former.placement()).resources(former.resources());
+          }
+        });
   }
 
   /**

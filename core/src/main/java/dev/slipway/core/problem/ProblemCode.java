@@ -159,6 +159,10 @@ public enum ProblemCode {
   /** An exposure that works only for the listeners of brokers. */
   EXPOSURE_OF_BROKERS("PLAN-075", "Exposure does not fit the port"),
 
+  /** Brokers with volumes whose ZooKeeper servers or controllers have none. */
+  METADATA_WITHOUT_VOLUME("PLAN-076", "Metadata has no volume"),
+  /** Nodes with volumes that lack a request of memory or of CPU. */
+  REQUESTS_MISSING("PLAN-077", "Nodes with volumes have no requests"),
   /** A topic name that Kafka rejects. */
   TOPIC_NAME_INVALID("PLAN-080", "Topic name is invalid"),
   /** Two topics with the same name. */

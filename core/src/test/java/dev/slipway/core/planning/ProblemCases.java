@@ -80,6 +80,35 @@ final class ProblemCases {
   }
 
   private void sizes() {
+    add(
+        "volumes for brokers only",
+        ProblemCode.METADATA_WITHOUT_VOLUME,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .storage(StorageSpec.persistent("1Gi"))
+                    .resources(r -> r.memory("2Gi").cpu("1"))));
+    add(
+        "volumes for brokers, but not for controllers",
+        ProblemCode.METADATA_WITHOUT_VOLUME,
+        ClusterSpec.builder()
+            .kraft(k -> k.controllers(3))
+            .kafka(
+                k ->
+                    k.brokers(3)
+                        .storage(StorageSpec.persistent("1Gi"))
+                        .resources(r -> r.memory("2Gi").cpu("1")))
+            .build(),
+        KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
+    add(
+        "volumes without requests",
+        ProblemCode.REQUESTS_MISSING,
+        cluster(
+            z -> z.servers(3).storage(StorageSpec.persistent("1Gi")),
+            k ->
+                k.brokers(3).storage(StorageSpec.persistent("1Gi")).resources(r -> r.memory("2Gi")),
+            c -> {}));
+
     add("two servers", ProblemCode.SERVERS_EVEN, zookeeper(z -> z.servers(2)));
     add("four servers", ProblemCode.SERVERS_EVEN, zookeeper(z -> z.servers(4)));
     add("nine servers", ProblemCode.SERVERS_MANY, zookeeper(z -> z.servers(9)));

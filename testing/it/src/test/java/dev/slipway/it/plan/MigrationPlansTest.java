@@ -13,6 +13,8 @@ import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
@@ -189,5 +191,29 @@ class MigrationPlansTest {
         .map(ConfigMap::getData)
         .toList()
         .toString();
+  }
+
+  @Test
+  void givesControllersThePlacementAndResourcesOfZooKeeper() {
+    ClusterSpec before =
+        cluster()
+            .zookeeper(
+                servers ->
+                    servers
+                        .servers(3)
+                        .resources(resources -> resources.memory("4Gi").cpu("1"))
+                        .placement(
+                            placement ->
+                                placement
+                                    .nodeSelector("pool", "kafka")
+                                    .spread(SpreadSpec.overZones(3))))
+            .kafka(3)
+            .build();
+    NodeSpec servers = (NodeSpec) before.quorum();
+
+    NodeSpec controllers = (NodeSpec) cluster(before).kraft(3).build().quorum();
+
+    assertThat(controllers.placement()).isEqualTo(servers.placement());
+    assertThat(controllers.resources()).isEqualTo(servers.resources());
   }
 }

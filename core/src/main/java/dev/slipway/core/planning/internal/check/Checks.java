@@ -23,6 +23,7 @@ public final class Checks {
     PodMetadataChecks.run(inputs, problems);
     SizeChecks.run(inputs, problems);
     AmountChecks.run(inputs, problems);
+    DurabilityChecks.run(inputs, problems);
     quorum.check(problems);
     MetadataModeChecks.run(inputs, problems);
     UpgradeChecks.run(inputs, problems);
