@@ -74,6 +74,7 @@
     <curator.version>5.9.0</curator.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
+    <spring-kafka.version>3.3.10</spring-kafka.version>
 
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -214,6 +215,11 @@
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-metadata</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-raft</artifactId>
         <version>${kafka.version}</version>
       </dependency>
       <dependency>

@@ -32,6 +32,11 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
+    <!-- Holds a type in the signatures of SharedServer. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-raft</artifactId>
+    </dependency>
     <!-- Holds the superclass of KafkaConfig. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -89,7 +94,8 @@
             <id>declared-is-used</id>
             <configuration>
               <ignoredUnusedDeclaredDependencies combine.children="append">
-                <!-- The compiler needs it, but the bytecode does not refer to it. -->
+                <!-- The compiler needs them, but the bytecode does not refer to them. -->
+                <dependency>org.apache.kafka:kafka-raft</dependency>
                 <dependency>org.apache.kafka:kafka-server</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration>

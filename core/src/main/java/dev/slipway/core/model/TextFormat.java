@@ -66,6 +66,12 @@ public enum TextFormat {
   TOPIC_PATTERN,
   /** A consumer group or a transactional id, or the beginning of such ids and {@code *}. */
   ID_PATTERN,
+  /** The name of a resource in an ACL, whose rules depend on the type of the resource. */
+  RESOURCE_NAME,
+  /** The {@code application.id} of a Kafka Streams application. */
+  APPLICATION_ID,
+  /** A key in the data of a Kubernetes Secret. */
+  SECRET_KEY,
   /** The name of a setting. */
   SETTING_NAME,
   /** The value of a setting, which may be a secret. */

@@ -6,6 +6,7 @@ import dev.slipway.core.style.SpecStyle;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /**
@@ -28,14 +29,15 @@ public abstract class UserSpec {
   @Format(TextFormat.USER_NAME) public abstract String name();
 
   /**
-   * The topics to which the user may write. It may also create them. If unspecified, none.
+   * The topics to which the user may write. It may also create them, and read their settings. If
+   * unspecified, none.
    *
    * @see <a href="https://kafka.apache.org/39/documentation.html#operations_in_kafka">Kafka:
    *     operations</a>
    */
   @Format(TextFormat.TOPIC_PATTERN) public abstract List<String> produces();
 
-  /** The topics that the user may read. If unspecified, none. */
+  /** The topics that the user may read, with their settings. If unspecified, none. */
   @Format(TextFormat.TOPIC_PATTERN) public abstract List<String> consumes();
 
   /** The consumer groups that the user may join. If unspecified, none. */
@@ -43,6 +45,16 @@ public abstract class UserSpec {
 
   /** The transactional ids that the user may use. If unspecified, none. */
   @Format(TextFormat.ID_PATTERN) public abstract List<String> transactionalIds();
+
+  /**
+   * The {@code application.id} of each Kafka Streams application that runs as the user. It may do
+   * everything with the group of that name, and with the topics and transactional ids that begin
+   * with the name and a hyphen. If unspecified, none.
+   */
+  @Format(TextFormat.APPLICATION_ID) public abstract List<String> streamsApplications();
+
+  /** Further ACLs of the user. If unspecified, none. */
+  public abstract List<AclSpec> acls();
 
   /** The permission to do everything. If unspecified, the user has only the others. */
   @Value.Default
@@ -59,6 +71,15 @@ public abstract class UserSpec {
 
   /** The ServiceAccount whose tokens identify the user. If unspecified, none. */
   public abstract Optional<ServiceAccount> serviceAccount();
+
+  /**
+   * The name of a Secret in the brokers' namespace that has the user's password. If unspecified,
+   * and in an embedded cluster, the password is random.
+   */
+  @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> passwordSecret();
+
+  /** The key of the password in {@link #passwordSecret()}. If unspecified, {@code password}. */
+  @Format(TextFormat.SECRET_KEY) public abstract Optional<String> passwordKey();
 
   /**
    * The amount that the user may write to each broker in a second. If unspecified, there is no
@@ -107,9 +128,13 @@ public abstract class UserSpec {
         .list("consumes", consumes())
         .list("groups", groups())
         .list("transactionalIds", transactionalIds())
+        .list("streamsApplications", streamsApplications())
+        .list("acls", acls())
         .unless(false, "admin", admin())
         .optional("authentication", authentication())
         .optional("serviceAccount", serviceAccount())
+        .optional("passwordSecret", passwordSecret())
+        .optional("passwordKey", passwordKey())
         .optional("producerByteRate", producerByteRate())
         .optional("consumerByteRate", consumerByteRate())
         .unless(0, "requestPercentage", requestPercentage().orElse(0))
@@ -133,6 +158,19 @@ public abstract class UserSpec {
     /** Adds an element to {@link UserSpec#transactionalIds()}. */
     Builder transactionalId(String id);
 
+    /** Adds an element to {@link UserSpec#streamsApplications()}. */
+    Builder streamsApplication(String applicationId);
+
+    /** Adds an element to {@link UserSpec#acls()}. */
+    Builder acl(AclSpec acl);
+
+    /** Adds an element to {@link UserSpec#acls()}. */
+    default Builder acl(Consumer<? super AclSpec.Builder> described) {
+      AclSpec.Builder acl = AclSpec.builder();
+      described.accept(acl);
+      return acl(acl.build());
+    }
+
     /** Sets {@link UserSpec#admin()}. */
     Builder admin(boolean admin);
 
@@ -141,6 +179,12 @@ public abstract class UserSpec {
 
     /** Sets {@link UserSpec#serviceAccount()}. */
     Builder serviceAccount(ServiceAccount account);
+
+    /** Sets {@link UserSpec#passwordSecret()}. */
+    Builder passwordSecret(String secretName);
+
+    /** Sets {@link UserSpec#passwordKey()}. */
+    Builder passwordKey(String key);
 
     /** Sets {@link UserSpec#producerByteRate()}. */
     Builder producerByteRate(DataSize perSecond);

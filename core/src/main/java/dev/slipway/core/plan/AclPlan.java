@@ -1,30 +1,48 @@
 package dev.slipway.core.plan;
 
+import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * An access control list entry (ACL) that allows one operation to a user.
+ * An access control list entry (ACL) that allows or denies one operation to a user.
  *
  * @param user the name of the user
  * @param resource the type of the resource, as in Kafka's {@code ResourceType}
  * @param name the name of the resource, or its beginning
  * @param isPrefix whether the name is the beginning of names
  * @param operation the operation, as in Kafka's {@code AclOperation}
+ * @param isDenied whether the operation is denied
+ * @param host the address of the client as Kafka compares it, or {@code *}
  * @see <a href="https://kafka.apache.org/39/documentation.html#security_authz">Kafka: authorization
  *     and ACLs</a>
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
 public record AclPlan(
-    String user, String resource, String name, boolean isPrefix, String operation) {
+    String user,
+    String resource,
+    String name,
+    boolean isPrefix,
+    String operation,
+    boolean isDenied,
+    String host) {
   private static final String ANY = "*";
   private static final String TOPIC = "TOPIC";
   private static final String GROUP = "GROUP";
   private static final String TRANSACTIONAL_ID = "TRANSACTIONAL_ID";
+  private static final int IPV6_GROUPS = 8;
+
+  /** Creates an entry that allows an operation from every host. */
+  public AclPlan(String user, String resource, String name, boolean isPrefix, String operation) {
+    this(user, resource, name, isPrefix, operation, false, ANY);
+  }
 
   /** Returns the entries for all permissions of a specification. */
   public static List<AclPlan> of(SecuritySpec security) {
@@ -46,6 +64,17 @@ public record AclPlan(
     user.consumes().forEach(topic -> entries.add(of(user, TOPIC, topic, "READ")));
     user.groups().forEach(group -> entries.add(of(user, GROUP, group, "READ")));
     user.transactionalIds().forEach(id -> entries.add(of(user, TRANSACTIONAL_ID, id, "WRITE")));
+    Stream.concat(user.produces().stream(), user.consumes().stream())
+        .forEach(topic -> entries.add(of(user, TOPIC, topic, "DESCRIBE_CONFIGS")));
+    for (String application : user.streamsApplications()) {
+      entries.add(of(user, TOPIC, application + "-*", "ALL"));
+      entries.add(of(user, GROUP, application, "ALL"));
+      entries.add(of(user, TRANSACTIONAL_ID, application + "-*", "ALL"));
+    }
+    for (AclSpec acl : user.acls()) {
+      acl.allows().forEach(operation -> entries.add(of(user, acl, operation, false)));
+      acl.denies().forEach(operation -> entries.add(of(user, acl, operation, true)));
+    }
     return entries.stream().distinct().toList();
   }
 
@@ -57,5 +86,30 @@ public record AclPlan(
         isPrefix ? pattern.substring(0, pattern.length() - 1) : pattern,
         isPrefix,
         operation);
+  }
+
+  private static AclPlan of(
+      UserSpec user, AclSpec acl, AclSpec.Operation operation, boolean isDenied) {
+    return new AclPlan(
+        user.name(),
+        acl.resource().name(),
+        acl.name(),
+        acl.prefixed(),
+        operation.name(),
+        isDenied,
+        acl.host().map(AclPlan::address).orElse(ANY));
+  }
+
+  /** Returns an address as Java prints it, since Kafka compares the texts: IPv6 has all groups. */
+  private static String address(String text) {
+    if (!text.contains(":") || text.contains(".")) {
+      return text.replaceFirst("(?i)^::ffff:", "");
+    }
+    long groups = Stream.of(text.split(":", -1)).filter(group -> !group.isEmpty()).count();
+    String zeros = ":" + "0:".repeat((int) Math.max(0, IPV6_GROUPS - groups));
+    return Stream.of(text.replace("::", zeros).split(":", -1))
+        .filter(group -> !group.isEmpty())
+        .map(group -> group.toLowerCase(Locale.ROOT).replaceFirst("^0+(?=.)", ""))
+        .collect(Collectors.joining(":"));
   }
 }

@@ -6,12 +6,15 @@ import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerPlan.Audience;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -93,6 +96,19 @@ public record UserPlan(
         .ifPresent(percent -> quotas.put("request_percentage", (double) percent));
     return new UserPlan(
         user.name(), principal, authentications, user.serviceAccount(), AclPlan.of(user), quotas);
+  }
+
+  /**
+   * Returns the part that stands for a user in names of Kubernetes objects: its name, or if that is
+   * no DNS subdomain, a similar one with a hash.
+   */
+  public static String objectName(String user) {
+    if (user.matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")) {
+      return user;
+    }
+    return user.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-")
+        + "-"
+        + UUID.nameUUIDFromBytes(user.getBytes(StandardCharsets.UTF_8)).toString().substring(0, 8);
   }
 
   static boolean isAccepted(Authentication authentication, List<ListenerPlan> listeners) {

@@ -17,6 +17,7 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.facts.MachineTaint;
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.BootstrapAlias;
@@ -966,6 +967,31 @@ final class ProblemCases {
         ProblemCode.USER_INVALID,
         s -> s.user("a", u -> u.authentication(Authentication.SERVICE_ACCOUNT_TOKEN)));
     addSecured("reserved user", ProblemCode.USER_INVALID, secured("slipway", "payments"));
+    for (String name :
+        List.of("Slipway", "ANONYMOUS", "slipway_probe", "ca_cluster_1", "listener_client")) {
+      addSecured("reserved user " + name, ProblemCode.USER_INVALID, secured(name, "payments"));
+    }
+    addSecured(
+        "users that differ in case",
+        ProblemCode.USER_INVALID,
+        s -> s.user("Orders", u -> {}).user("orders", u -> {}));
+    addSecured(
+        "password without a listener",
+        ProblemCode.USER_INVALID,
+        s -> s.user("a", u -> u.passwordSecret("own")));
+    addSecured(
+        "key without a Secret",
+        ProblemCode.USER_INVALID,
+        s -> s.user("a", u -> u.passwordKey("own")));
+    addSecured(
+        "ACL for an invalid topic",
+        ProblemCode.USER_INVALID,
+        s -> s.user("a", u -> u.acl(acl -> acl.topic("pay ments").deny(AclSpec.Operation.READ))));
+    add(
+        "group with a slash in ZooKeeper",
+        ProblemCode.USER_INVALID,
+        cluster(c -> c.security(s -> s.user("a", u -> u.group("finance/billing")))));
+
     addSecured("user with a blank", ProblemCode.USER_INVALID, secured("check out", "a"));
     addSecured("pattern in the middle", ProblemCode.USER_INVALID, secured("a", "pay*ments"));
   }

@@ -48,6 +48,7 @@ public final class CredentialSources {
     CertificateAuthority.Factory.load();
     CaReplacementCheck.run(plan, observed, new CredentialStore(client, plan).read());
     tokenKeys();
+    new GivenPasswords(client, plan, namespace).read();
     for (ListenerPlan listener : plan.tlsListeners()) {
       object(listener).ifPresentOrElse(CertificateObject::requirePossible, () -> given(listener));
     }
@@ -89,7 +90,10 @@ public final class CredentialSources {
   /** Returns the complete credentials, with those stored ones that are still valid at a time. */
   public Credentials complete(Credentials stored, Instant now) {
     try {
-      return new CredentialIssuer(plan, stored, now).run(hosts::all, this::given).with(tokenKeys());
+      return new CredentialIssuer(
+              plan, stored.with(new GivenPasswords(client, plan, namespace).read()), now)
+          .run(hosts::all, this::given)
+          .with(tokenKeys());
     } catch (IllegalArgumentException e) {
       throw new ApplyException(
           "Secret "

@@ -88,10 +88,13 @@ public final class CredentialStore {
     files.put(
         user + Credentials.CERTIFICATE,
         secret.getOrDefault(KEY, "") + secret.getOrDefault(CERTIFICATE, ""));
-    // A password from a file or a shell often ends with a line break.
-    files.put(
-        user + Credentials.PASSWORD, secret.getOrDefault(PASSWORD, "").replaceAll("[\\r\\n]", ""));
+    files.put(user + Credentials.PASSWORD, password(secret.getOrDefault(PASSWORD, "")));
     return files;
+  }
+
+  /** Removes line breaks, with which a password from a file or a shell often ends. */
+  static String password(String text) {
+    return text.replaceAll("[\\r\\n]", "");
   }
 
   /** Returns the Secrets that differ from these credentials, with the names of the keys. */

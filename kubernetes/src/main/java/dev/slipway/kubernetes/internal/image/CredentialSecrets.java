@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.Decoration;
@@ -52,9 +53,9 @@ public record CredentialSecrets(SecurityPlan plan) {
 
   public String ofUser(String user) {
     return named(
-        user.equals(MutualTls.ADMIN) || user.contains("_")
+        user.equals(MutualTls.ADMIN) || user.startsWith(MutualTls.ADMIN + "_")
             ? user.replace('_', '-')
-            : "user-" + user);
+            : "user-" + UserPlan.objectName(user));
   }
 
   /**

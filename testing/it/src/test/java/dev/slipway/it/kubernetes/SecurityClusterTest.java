@@ -14,6 +14,7 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.it.embedded.Until;
@@ -212,8 +213,28 @@ class SecurityClusterTest {
         cluster(SPEC)
             .secured(
                 security ->
-                    security.user("audit", user -> user.produce("news").requestPercentage(50)))
+                    security
+                        .user("audit", user -> user.produce("news").requestPercentage(50))
+                        .user(
+                            "Jane_Doe@example.com",
+                            user ->
+                                user.produce("news")
+                                    .passwordSecret("passwords")
+                                    .passwordKey("jane")))
             .build();
+    assertThatThrownBy(() -> target.deploy(more))
+        .isInstanceOf(ApplyException.class)
+        .hasMessageContaining("Secret secured/passwords: the keys []");
+    real.client()
+        .resource(
+            new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(NAME)
+                .withName("passwords")
+                .endMetadata()
+                .addToStringData("jane", "her own\n")
+                .build())
+        .create();
     Changes changes = target.diff(more);
     output.add(changes);
     assertThat(changes.toString())
@@ -221,6 +242,11 @@ class SecurityClusterTest {
     Map<String, Object> audit;
     try (KubernetesDeployment changed = target.deploy(more)) {
       audit = changed.clientSettingsAs("audit", "scram");
+      Map<String, Object> jane = changed.clientSettingsAs("Jane_Doe@example.com", "scram");
+      jane.put("sasl.jaas.config", Credentials.jaasConfig("Jane_Doe@example.com", "her own"));
+      SecuredClusters.assertWritesOnly("news", jane);
+      SecuredClusters.assertWritesOnly(
+          "news", changed.clientSettingsAs("Jane_Doe@example.com", "mtls"));
     }
     SecuredClusters.assertWritesOnly("news", audit);
     assertThat(text(secret("secured-user-billing").require(), "password")).isEqualTo(PASSWORD);

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ServiceAccount;
+import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
@@ -142,5 +144,45 @@ class SecurityPlansTest {
     assertThat(SecurityPlan.of(plan).orElseThrow().users())
         .extracting(UserPlan::name)
         .containsExactly("billing");
+  }
+
+  @Test
+  void storesEachOptionOfUsersAndNamesTheirSecrets() {
+    ClusterPlan plan =
+        plan(
+            cluster()
+                .kraft(3)
+                .kafka(3)
+                .secured(
+                    security ->
+                        security
+                            .listener("client", Authentication.SCRAM_SHA_512)
+                            .user(
+                                "Jane_Doe@example.com",
+                                user ->
+                                    user.passwordSecret("own")
+                                        .passwordKey("jane")
+                                        .streamsApplication("totals")
+                                        .acl(
+                                            acl ->
+                                                acl.group("finance/*")
+                                                    .allow(AclSpec.Operation.DESCRIBE)
+                                                    .deny(AclSpec.Operation.DELETE)
+                                                    .host("FD00::01")))));
+    Manifests manifests = KubernetesRenderer.render(plan, VERSION, providers);
+
+    new StoredStateCheck(plan, manifests).check(VERSION, providers);
+    assertThat(manifests.objects(Secret.class).map(secret -> secret.getMetadata().getName()))
+        .anyMatch(name -> name.matches("kafka-user-jane-doe-example-com-[0-9a-f]{8}"));
+    assertThat(SecurityPlan.user(plan, "Jane_Doe@example.com").acls())
+        .contains(
+            new AclPlan(
+                "Jane_Doe@example.com",
+                "GROUP",
+                "finance/",
+                true,
+                "DELETE",
+                true,
+                "fd00:0:0:0:0:0:0:1"));
   }
 }

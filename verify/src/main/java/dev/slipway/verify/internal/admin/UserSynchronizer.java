@@ -13,6 +13,7 @@ import dev.slipway.verify.internal.request.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -50,6 +52,9 @@ final class UserSynchronizer {
   private static final String USER = "User:";
   private static final Duration RESPONSE = Duration.ofSeconds(30);
   private static final int ITERATIONS = 4096;
+
+  /** The number of ACLs in one request. KRaft refuses more than 10,000. */
+  private static final int BATCH = 1_000;
 
   private final Admin admin;
   private final UserUpdate update;
@@ -110,14 +115,7 @@ final class UserSynchronizer {
     if (existing.equals(acls) && passwords.isEmpty()) {
       return;
     }
-    // New ACLs come first, since they may replace those that running clients need.
-    if (!existing.containsAll(acls)) {
-      KafkaAdmin.answer(admin.createAcls(without(acls, existing).toList()).all());
-    }
-    if (!acls.containsAll(existing)) {
-      KafkaAdmin.answer(
-          admin.deleteAcls(without(existing, acls).map(AclBinding::toFilter).toList()).all());
-    }
+    replaceAcls(existing);
     // Brokers apply passwords in the order of their changes.
     Optional<String> last =
         passwords.stream()
@@ -133,6 +131,35 @@ final class UserSynchronizer {
         }
       }
     }
+  }
+
+  private void replaceAcls(Set<AclBinding> existing) throws ExecutionException, TimeoutException {
+    // New ACLs come first, since they may replace those that running clients need. Denials come
+    // before the permissions that they limit.
+    for (List<AclBinding> batch :
+        batches(
+            without(acls, existing)
+                .sorted(
+                    Comparator.comparing(
+                        acl -> acl.entry().permissionType() != AclPermissionType.DENY))
+                .toList())) {
+      KafkaAdmin.answer(admin.createAcls(batch).all());
+    }
+    for (List<AclBinding> batch :
+        batches(
+            without(existing, acls)
+                .sorted(
+                    Comparator.comparing(
+                        acl -> acl.entry().permissionType() == AclPermissionType.DENY))
+                .toList())) {
+      KafkaAdmin.answer(admin.deleteAcls(batch.stream().map(AclBinding::toFilter).toList()).all());
+    }
+  }
+
+  private static <T> List<List<T>> batches(List<T> all) {
+    return IntStream.iterate(0, first -> first < all.size(), first -> first + BATCH)
+        .mapToObj(first -> all.subList(first, Math.min(all.size(), first + BATCH)))
+        .toList();
   }
 
   private boolean isManaged(String principal) {
@@ -184,9 +211,9 @@ final class UserSynchronizer {
             acl.isPrefix() ? PatternType.PREFIXED : PatternType.LITERAL),
         new AccessControlEntry(
             USER + user.principal(),
-            "*",
+            acl.host(),
             AclOperation.valueOf(acl.operation()),
-            AclPermissionType.ALLOW));
+            acl.isDenied() ? AclPermissionType.DENY : AclPermissionType.ALLOW));
   }
 
   /**

@@ -83,6 +83,12 @@ public final class SecurityChecks {
                 + " has a certificate of the cluster's own CA on this target");
       }
     }
+    if (inputs.facts() instanceof LoopbackFacts
+        && inputs.security().stream()
+            .flatMap(security -> security.users().stream())
+            .anyMatch(user -> user.passwordSecret().isPresent())) {
+      notes.add("users with a passwordSecret have a random password on this target");
+    }
     return notes;
   }
 

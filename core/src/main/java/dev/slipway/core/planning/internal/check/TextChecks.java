@@ -94,7 +94,7 @@ final class TextChecks {
           new Rule(
               ProblemCode.USER_INVALID,
               TextSyntax::isUser,
-              "lower-case letters, digits, hyphens and dots, at most "
+              "letters, digits, hyphens, dots, underscores and @, beginning with a letter or digit, at most "
                   + TextSyntax.USER_LENGTH
                   + " characters",
               "rename the user");
@@ -110,9 +110,21 @@ final class TextChecks {
               TextSyntax::isIdPattern,
               "an id, the beginning of ids and *, or * alone",
               "correct the id");
+      case APPLICATION_ID ->
+          new Rule(
+              ProblemCode.USER_INVALID,
+              TextSyntax::isTopic,
+              "letters, digits, dots, underscores and hyphens, since topics are named after it",
+              "use the application.id");
+      case SECRET_KEY ->
+          new Rule(
+              ProblemCode.TEXT_INVALID,
+              TextSyntax::isTopic,
+              "letters, digits, dots, underscores and hyphens",
+              "use a key that kubectl describe secret shows");
       // Other checks validate these, since they depend on other values or on the version of the
       // server.
-      case CONNECT_STRING, SETTING_NAME -> NONE;
+      case CONNECT_STRING, SETTING_NAME, RESOURCE_NAME -> NONE;
       case QUANTITY, SETTING_VALUE, SECRET, FREE_TEXT -> NONE;
     };
   }

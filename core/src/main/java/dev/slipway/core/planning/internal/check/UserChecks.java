@@ -1,20 +1,35 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.SecurityStage;
+import dev.slipway.core.planning.internal.input.TextSyntax;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Checks that the users of a secured cluster differ from each other, and that each can connect. */
 final class UserChecks {
   private static final Set<String> RESERVED = Set.of(MutualTls.ADMIN, MutualTls.NODES);
+
+  /** The beginnings of the names of Slipway's own users, and of its files beside those of users. */
+  private static final List<String> PREFIXES =
+      List.of(MutualTls.ADMIN + "_", "ca_", SecurityPlan.KEY_STORE_PREFIX);
+
+  /** The names that are no valid last part of a path in ZooKeeper. */
+  private static final Pattern NO_ZNODE =
+      Pattern.compile("^\\.\\.?$|[/\\p{Cc}\\x{d800}-\\x{f8ff}\\x{fff0}-\\x{10ffff}]");
 
   private UserChecks() {}
 
@@ -23,22 +38,39 @@ final class UserChecks {
       return;
     }
     Set<String> names = new HashSet<>();
+    Set<String> objects = new HashSet<>();
     Set<String> principals = new HashSet<>();
     for (UserPlan user : UserPlan.of(inputs.spec(), listeners)) {
       String place = "security.users[" + user.name() + "]";
-      if (RESERVED.contains(user.name())) {
+      // Some file systems ignore the case of letters.
+      String lowerCase = user.name().toLowerCase(Locale.ROOT);
+      if (PREFIXES.stream().anyMatch(lowerCase::startsWith)
+          || user.name().equals(UserPlan.ANONYMOUS)) {
+        problems.error(
+            ProblemCode.USER_INVALID,
+            place + ".name",
+            user.name(),
+            "neither "
+                + UserPlan.ANONYMOUS
+                + " nor a name that begins with one of "
+                + PREFIXES
+                + ", which are reserved",
+            "rename the user");
+      } else if (RESERVED.contains(lowerCase)) {
         problems.error(
             ProblemCode.USER_INVALID,
             place + ".name",
             user.name(),
             "another name, since Slipway and the nodes of the cluster use this one",
             "rename the user");
-      } else if (!names.add(user.name()) || !principals.add(user.principal())) {
+      } else if (!names.add(lowerCase)
+          || !objects.add(UserPlan.objectName(user.name()))
+          || !principals.add(user.principal())) {
         problems.error(
             ProblemCode.USER_INVALID,
             place + ".name",
             user.principal(),
-            "each user once",
+            "each user once, whatever the case of its letters",
             "specify all permissions of the user in one place");
       } else if (user.serviceAccount().isPresent()
           != user.authentications().contains(Authentication.SERVICE_ACCOUNT_TOKEN)) {
@@ -56,6 +88,63 @@ final class UserChecks {
             user.authentications(),
             "one that a listener accepts",
             "add listener(name, authentication) to secured(...), or change the user");
+      }
+      user.acls().forEach(acl -> resource(place, acl, inputs.controllers() == 0, problems));
+    }
+    for (UserSpec user : inputs.security().get().users()) {
+      password(user, listeners, problems);
+      topics(user, problems);
+    }
+  }
+
+  private static void resource(
+      String user, AclPlan acl, boolean inZooKeeper, ProblemList problems) {
+    if (inZooKeeper && !acl.resource().equals("TOPIC") && NO_ZNODE.matcher(acl.name()).find()) {
+      problems.error(
+          ProblemCode.USER_INVALID,
+          user,
+          acl.name(),
+          "a name that ZooKeeper can store in an ACL: no slash, control character or emoji, and not only dots",
+          "use the part before that character and *, or a cluster with kraft(...)");
+    }
+  }
+
+  private static void password(UserSpec user, List<ListenerPlan> listeners, ProblemList problems) {
+    String place = "security.users[" + user.name() + "]";
+    boolean hasPassword =
+        user.serviceAccount().isEmpty()
+            && user.authentication().orElse(Authentication.SCRAM_SHA_512)
+                == Authentication.SCRAM_SHA_512
+            && listeners.stream()
+                .anyMatch(listener -> listener.security().accepts(Authentication.SCRAM_SHA_512));
+    if (user.passwordSecret().isPresent() && !hasPassword) {
+      problems.error(
+          ProblemCode.USER_INVALID,
+          place + ".passwordSecret",
+          user.passwordSecret().get(),
+          "none, since the user doesn't authenticate with a password",
+          "use SCRAM_SHA_512 for the user and for a listener, or leave it out");
+    }
+    if (user.passwordKey().isPresent() && user.passwordSecret().isEmpty()) {
+      problems.error(
+          ProblemCode.USER_INVALID,
+          place + ".passwordKey",
+          user.passwordKey().get(),
+          "a Secret with this key",
+          "add passwordSecret(...), or leave it out");
+    }
+  }
+
+  private static void topics(UserSpec user, ProblemList problems) {
+    for (AclSpec acl : user.acls()) {
+      boolean isAny = acl.name().equals("*") && !acl.prefixed();
+      if (acl.resource() == AclSpec.Resource.TOPIC && !isAny && !TextSyntax.isTopic(acl.name())) {
+        problems.error(
+            ProblemCode.USER_INVALID,
+            "security.users[" + user.name() + "].acls",
+            acl.name(),
+            "the name of a topic, the beginning of names, or * alone",
+            "correct the name");
       }
     }
   }

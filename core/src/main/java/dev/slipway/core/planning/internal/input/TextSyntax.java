@@ -50,6 +50,7 @@ public final class TextSyntax {
               + "(?::\\w[\\w.-]{0,127})?(?:@sha256:[0-9a-f]{64})?");
   private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
 
+  private static final Pattern USER = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._@-]*");
   private static final Pattern FILE_PATH = Pattern.compile("[^\\s\\p{Z}\"'=]+");
   private static final Pattern TRUST_DOMAIN = Pattern.compile("[A-Za-z0-9._-]{1,255}");
   private static final Pattern PREFIX_LENGTH = Pattern.compile("\\d{1,3}");
@@ -190,7 +191,7 @@ public final class TextSyntax {
 
   /** Returns whether a name is valid for a user, since it becomes the subject of a certificate. */
   public static boolean isUser(String name) {
-    return name.length() <= USER_LENGTH && isDnsSubdomain(name);
+    return name.length() <= USER_LENGTH && USER.matcher(name).matches();
   }
 
   /**

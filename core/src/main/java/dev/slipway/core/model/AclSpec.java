@@ -1,0 +1,196 @@
+package dev.slipway.core.model;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.style.SpecStyle;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.immutables.value.Value;
+
+/**
+ * Access control list entries (ACLs) of a user for one resource, as {@code kafka-acls.sh} creates
+ * them.
+ *
+ * @see <a href="https://kafka.apache.org/39/documentation.html#operations_in_kafka">Kafka:
+ *     operations</a>
+ */
+@Value.Immutable
+@SpecStyle
+@JsonDeserialize(as = ImmutableAclSpec.class)
+@JsonPropertyOrder({"resource", "name"})
+public abstract class AclSpec {
+  private static final String CLUSTER = "kafka-cluster";
+
+  AclSpec() {}
+
+  /** A type of resource. */
+  public enum Resource {
+    /** A topic. */
+    TOPIC,
+    /** A group of consumers. */
+    GROUP,
+    /** A transactional id. */
+    TRANSACTIONAL_ID,
+    /** The cluster, whose name is {@code kafka-cluster}. */
+    CLUSTER,
+    /** A delegation token. */
+    DELEGATION_TOKEN,
+    /** A user for whom delegation tokens are created. */
+    USER
+  }
+
+  /** An operation on a resource. */
+  public enum Operation {
+    /** Every operation. */
+    ALL,
+    /** Reading records, or joining a group. */
+    READ,
+    /** Writing records, or using a transactional id. */
+    WRITE,
+    /** Creating topics. */
+    CREATE,
+    /** Deleting topics, records or groups. */
+    DELETE,
+    /** Adding partitions, or changing the cluster. */
+    ALTER,
+    /** Reading metadata and offsets. */
+    DESCRIBE,
+    /** Sending the requests of brokers. */
+    CLUSTER_ACTION,
+    /** Reading settings. */
+    DESCRIBE_CONFIGS,
+    /** Changing settings. */
+    ALTER_CONFIGS,
+    /** Getting an id for an idempotent producer. */
+    IDEMPOTENT_WRITE,
+    /** Creating delegation tokens. */
+    CREATE_TOKENS,
+    /** Reading delegation tokens. */
+    DESCRIBE_TOKENS
+  }
+
+  /** The type of the resource. */
+  public abstract Resource resource();
+
+  /** The name of the resource, or {@code *} for all. */
+  @Format(TextFormat.RESOURCE_NAME) public abstract String name();
+
+  /**
+   * The choice to cover all resources whose names begin with {@link #name()}. If unspecified, the
+   * name is literal.
+   */
+  @Value.Default
+  public boolean prefixed() {
+    return false;
+  }
+
+  /** The operations that the user is allowed. If unspecified, none. */
+  public abstract List<Operation> allows();
+
+  /** The operations that the user is denied, whatever else allows them. If unspecified, none. */
+  public abstract List<Operation> denies();
+
+  /** The IP address that brokers see for the client. If unspecified, every address. */
+  @Format(TextFormat.IP_ADDRESS) public abstract Optional<String> host();
+
+  @Value.Check
+  AclSpec check() {
+    Require.text("name of the resource", name());
+    if (allows().isEmpty() && denies().isEmpty()) {
+      throw new IllegalArgumentException(
+          "ACL for "
+              + PrintableText.of(name())
+              + ": no operation (expected: allow(...) or deny(...))");
+    }
+    if (resource() == Resource.CLUSTER && !Set.of(CLUSTER, "*").contains(name())) {
+      throw new IllegalArgumentException(
+          "ACL for the cluster: "
+              + PrintableText.of(name())
+              + " (expected: the name "
+              + CLUSTER
+              + ")");
+    }
+    return SpecAttribute.normalize(this, ImmutableAclSpec.builder());
+  }
+
+  /** Returns a new builder of ACLs. */
+  public static Builder builder() {
+    return ImmutableAclSpec.builder();
+  }
+
+  @Override
+  public String toString() {
+    return SpecPrinter.of("AclSpec")
+        .value("resource", resource())
+        .value("name", PrintableText.of(name()))
+        .unless(false, "prefixed", prefixed())
+        .list("allows", allows())
+        .list("denies", denies())
+        .optional("host", host())
+        .toString();
+  }
+
+  /** Builds {@link AclSpec}. */
+  public interface Builder {
+    /** Sets {@link AclSpec#resource()}. */
+    Builder resource(Resource resource);
+
+    /** Sets {@link AclSpec#name()}. */
+    Builder name(String name);
+
+    /** Sets {@link AclSpec#prefixed()}. */
+    Builder prefixed(boolean prefixed);
+
+    /** Selects a topic, or with a final {@code *} all topics that begin in the same way. */
+    default Builder topic(String pattern) {
+      return matching(Resource.TOPIC, pattern);
+    }
+
+    /** Selects a group, or with a final {@code *} all groups that begin in the same way. */
+    default Builder group(String pattern) {
+      return matching(Resource.GROUP, pattern);
+    }
+
+    /** Selects a transactional id, or with a final {@code *} all that begin in the same way. */
+    default Builder transactionalId(String pattern) {
+      return matching(Resource.TRANSACTIONAL_ID, pattern);
+    }
+
+    /** Selects the cluster. */
+    default Builder cluster() {
+      return matching(Resource.CLUSTER, CLUSTER);
+    }
+
+    private Builder matching(Resource resource, String pattern) {
+      String text = TextFormat.RESOURCE_NAME.normalize(pattern);
+      boolean prefixed = text.length() > 1 && text.endsWith("*");
+      return resource(resource)
+          .name(prefixed ? text.substring(0, text.length() - 1) : text)
+          .prefixed(prefixed);
+    }
+
+    /** Adds elements to {@link AclSpec#allows()}. */
+    default Builder allow(Operation... operations) {
+      return allows(List.of(operations));
+    }
+
+    /** Adds elements to {@link AclSpec#allows()}. */
+    Builder allows(Iterable<? extends Operation> operations);
+
+    /** Adds elements to {@link AclSpec#denies()}. */
+    default Builder deny(Operation... operations) {
+      return denies(List.of(operations));
+    }
+
+    /** Adds elements to {@link AclSpec#denies()}. */
+    Builder denies(Iterable<? extends Operation> operations);
+
+    /** Sets {@link AclSpec#host()}. */
+    Builder host(String address);
+
+    /** Builds the value. */
+    @CheckReturnValue
+    AclSpec build();
+  }
+}

@@ -1,0 +1,53 @@
+package dev.slipway.kubernetes.internal.credential;
+
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.security.Credentials;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** Reads the passwords that users have in Secrets of their own choice. */
+record GivenPasswords(KubernetesClient client, SecurityPlan plan, String namespace) {
+  /**
+   * Returns the passwords by the names of their files. Each Secret is read once.
+   *
+   * @throws ApplyException if one is missing
+   */
+  Map<String, String> read() {
+    Map<String, Map<String, String>> secrets = new HashMap<>();
+    Map<String, String> files = new HashMap<>();
+    for (UserSpec user : plan.spec().users()) {
+      user.passwordSecret()
+          .ifPresent(
+              name ->
+                  files.put(
+                      user.name() + Credentials.PASSWORD,
+                      password(user, name, secrets.computeIfAbsent(name, this::texts))));
+    }
+    return files;
+  }
+
+  private Map<String, String> texts(String secret) {
+    return CredentialStore.texts(client.secrets().inNamespace(namespace).withName(secret).get());
+  }
+
+  private String password(UserSpec user, String name, Map<String, String> secret) {
+    String key = user.passwordKey().orElse("password");
+    String password = CredentialStore.password(secret.getOrDefault(key, ""));
+    if (password.isBlank()) {
+      throw new ApplyException(
+          "Cluster '%s', user %s: Secret %s/%s: the keys %s (expected: it exists, with a password in the key %s)\n  fix: create or correct the Secret, or name another key with passwordKey(...)"
+              .formatted(
+                  plan.cluster().name(),
+                  user.name(),
+                  namespace,
+                  name,
+                  new TreeSet<>(secret.keySet()),
+                  key));
+    }
+    return password;
+  }
+}
