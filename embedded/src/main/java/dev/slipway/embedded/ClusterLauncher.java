@@ -85,6 +85,16 @@ final class ClusterLauncher {
       try {
         folder.letNativeLibrariesLoad(
             List.of(UserTempFolder.ofThisUser(), servers.bundle().tempFolderBeside()));
+        if (!folder.isTemporary()) {
+          DataFolder files = new DataFolder(folder.path());
+          writing(
+              files,
+              () ->
+                  files
+                      .stored()
+                      .ifPresent(
+                          stored -> blueprint.requireChangeable(stored, folder.path(), chosen)));
+        }
         LaunchResult launched =
             deploy(blueprint.plan(folder.path(), chosen), chosen, servers, folder, ports);
         // The archive is created after the start, since it would slow the start down.

@@ -7,6 +7,9 @@ import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.core.planning.internal.user.ImplicitUsers;
+import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.embedded.internal.bundle.ServerVersions;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -16,6 +19,14 @@ import java.util.List;
 record EmbeddedPlanner(ClusterSpec spec, EmbeddedOptions options, ServerVersions versions) {
   ClusterPlan plan(Path folder, List<Integer> ports) {
     return Planner.plan(spec, facts(folder, ports));
+  }
+
+  /** Refuses a specification that gives implicit permissions which the stored one didn't. */
+  void requireChangeable(ClusterSpec stored, Path folder, List<Integer> ports) {
+    List<Problem> problems = ImplicitUsers.errors(stored, spec, facts(folder, ports));
+    if (!problems.isEmpty()) {
+      throw new InvalidPlanException(spec.name(), "embedded", problems);
+    }
   }
 
   LoopbackFacts facts(Path folder, List<Integer> ports) {

@@ -67,6 +67,15 @@ final class InjectedResources implements ExtensionContext.Store.CloseableResourc
 
   /** Returns the value for an injection point, and creates it if needed. */
   Object given(InjectionPoint wanted) {
+    if (wanted.user().isPresent() && !wanted.isClient()) {
+      throw new ParameterResolutionException(
+          wanted.element()
+              + ": @As on "
+              + wanted.raw().getSimpleName()
+              + " (expected: on a Producer, a Consumer or an Admin)\n  fix: inject the Deployment without it, and call clientSettingsAs(\""
+              + wanted.user().get()
+              + "\")");
+    }
     Deployment deployment = deployment();
     Class<?> raw = wanted.raw();
     if (wanted.isAddress()) {

@@ -69,15 +69,18 @@ record InjectionPoint(Class<?> raw, Type type, AnnotatedElement element) {
     boolean known =
         isAddress()
             ? find(Bootstrap.class).isPresent() || find(ZooKeeperConnect.class).isPresent()
-            : raw == Topic.class
-                || Deployment.class.isAssignableFrom(raw)
-                || CLIENTS.contains(raw.getName());
-    return known
+            : raw == Topic.class || Deployment.class.isAssignableFrom(raw) || isClient();
+    // A value with @As is refused when it is injected, unless it is a client.
+    return (known || user().isPresent())
         && find(FromCluster.class)
             .map(FromCluster::value)
             .filter(name -> !name.isEmpty())
             .map(cluster::equals)
             .orElse(true);
+  }
+
+  boolean isClient() {
+    return CLIENTS.contains(raw.getName());
   }
 
   /**

@@ -14,6 +14,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -442,5 +443,39 @@ class InjectionTest {
         .doesNotContain("on");
     assertThat(ClusterExtension.of(cluster().zookeeper(1).kafka(1)).oneProcessPerNode())
         .isInstanceOf(TypedClusterExtension.class);
+  }
+
+  @Test
+  void refusesUserForAnythingButClients() {
+    assertThat(JupiterRunner.failures(JupiterRunner.run(UserOfDeployment.class, UserOfField.class)))
+        .hasSize(3)
+        .allSatisfy(
+            failure ->
+                assertThat(failure)
+                    .hasMessageContaining("(expected: on a Producer, a Consumer or an Admin)"));
+  }
+
+  @SlipwayCluster
+  static class UserOfDeployment {
+    @Test
+    void deployment(@As("nobody") Deployment deployment) {
+      assertThat(deployment).isNull();
+    }
+
+    @Test
+    void address(@As("nobody") @Bootstrap String address) {
+      assertThat(address).isNull();
+    }
+  }
+
+  @SlipwayCluster
+  static class UserOfField {
+    @As("nobody")
+    @Nullable Properties settings;
+
+    @Test
+    void field() {
+      assertThat(settings).isNull();
+    }
   }
 }

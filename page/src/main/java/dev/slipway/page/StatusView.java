@@ -127,13 +127,26 @@ final class StatusView {
                     "addresses",
                     deployment.bootstrapServers(listener.name()),
                     "settings",
-                    new TreeMap<>(deployment.clientSettings(listener.name()))
+                    new TreeMap<>(settings(listener.name()))
                         .entrySet().stream()
                             .map(
                                 setting ->
                                     property(setting.getKey(), setting.getValue().toString()))
                             .collect(Collectors.joining("\n"))))
         .toList();
+  }
+
+  /** Returns the settings for a listener, without credentials if a user has its name. */
+  private Map<String, Object> settings(String listener) {
+    try {
+      return deployment.clientSettings(listener);
+    } catch (IllegalArgumentException ambiguous) {
+      return Map.of(
+          "bootstrap.servers",
+          deployment.bootstrapServers(listener),
+          "security.protocol",
+          deployment.plan().listener(listener).security().protocol());
+    }
   }
 
   /** Returns a line of a properties file. The certificates of CAs are public. */

@@ -193,4 +193,22 @@ public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder
                         + users.stream().map(UserPlan::name).toList()
                         + ")"));
   }
+
+  /**
+   * Checks whether a name is that of a user.
+   *
+   * @throws IllegalArgumentException if it is also that of a listener
+   */
+  public static boolean isUser(ClusterPlan cluster, String name) {
+    boolean isUser =
+        of(cluster).stream()
+            .flatMap(security -> security.users().stream())
+            .anyMatch(user -> user.name().equals(name));
+    if (isUser && cluster.listeners().stream().anyMatch(listener -> listener.name().equals(name))) {
+      throw new IllegalArgumentException(
+          "name: %s, which both a user and a listener have (expected: only one of them)\n  fix: use clientSettingsAs(\"%s\") for the user, or clientSettings() for a client that may do everything"
+              .formatted(name, name));
+    }
+    return isUser;
+  }
 }

@@ -165,6 +165,17 @@ public interface ClusterAdmin extends AutoCloseable {
     throw withoutSecurity();
   }
 
+  /**
+   * Sets the ACLs of the users and deletes the passwords of former ones, through any broker that
+   * responds. The others apply the change when they return.
+   *
+   * @throws IllegalStateException if the brokers refuse or don't respond; the message has the
+   *     reason
+   */
+  default void ensurePermissions(UserUpdate users) {
+    throw withoutSecurity();
+  }
+
   private IllegalStateException withoutSecurity() {
     return new IllegalStateException(
         getClass().getName()

@@ -180,6 +180,8 @@ public enum ProblemCode {
   /** Security of a listener that is unknown, contradictory or unsupported. */
   LISTENER_SECURITY("PLAN-097", "Listener security is invalid"),
 
+  /** An allowed ServiceAccount that may use all topics, since it has no user. */
+  IMPLICIT_PERMISSIONS("PLAN-098", "ServiceAccount without a user has all topics"),
   /** A feature that the target doesn't support. */
   TARGET_CANNOT("PLAN-100", "Target doesn't support an option"),
   /** A version that isn't available on the target. */

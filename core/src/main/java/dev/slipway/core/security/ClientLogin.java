@@ -61,11 +61,12 @@ public record ClientLogin(String user, ListenerPlan listener) {
                             + ")")));
   }
 
-  /** Checks whether a name is that of a user, and not also that of a listener. */
+  /**
+   * Checks whether a name is that of a user.
+   *
+   * @throws IllegalArgumentException if it is also that of a listener
+   */
   public static boolean isUser(ClusterPlan plan, String name) {
-    return plan.listeners().stream().noneMatch(listener -> listener.name().equals(name))
-        && SecurityPlan.of(plan).stream()
-            .flatMap(security -> security.users().stream())
-            .anyMatch(user -> user.name().equals(name));
+    return SecurityPlan.isUser(plan, name);
   }
 }

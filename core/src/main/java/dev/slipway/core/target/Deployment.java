@@ -55,15 +55,17 @@ public interface Deployment extends AutoCloseable {
   }
 
   /**
-   * Returns the settings with which Kafka clients connect to one listener. For the name of a user
-   * that no listener has, it is like {@link #clientSettingsAs(String)}. The map is new and can be
-   * changed by the caller.
+   * Returns the settings with which Kafka clients connect to one listener. For the name of a user,
+   * it is like {@link #clientSettingsAs(String)}. The map is new and can be changed by the caller.
    *
    * @param listener the name of the listener, such as {@code client} or {@code external}
-   * @throws IllegalArgumentException if there is no listener with that name
+   * @throws IllegalArgumentException if there is no listener or user with that name, or if there
+   *     are both
    */
   default Map<String, Object> clientSettings(String listener) {
-    return ClientSettings.of(bootstrapServers(listener), plan().listener(listener));
+    return SecurityPlan.isUser(plan(), listener)
+        ? clientSettingsAs(listener)
+        : ClientSettings.of(bootstrapServers(listener), plan().listener(listener));
   }
 
   /**

@@ -24,7 +24,7 @@ class CpuTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "m", "-1", "1.", ".5", "1.5m", "0.0001", "two", "1 m", "999999999m"})
+  @ValueSource(strings = {"", "m", "-1", "1.", ".", "1.5m", "0.0001", "two", "1 m", "999999999m"})
   void refusesInvalidAmount(String text) {
     assertThatThrownBy(() -> Cpu.of(text))
         .isInstanceOf(IllegalArgumentException.class)

@@ -967,6 +967,31 @@ final class ProblemCases {
         ProblemCode.USER_INVALID,
         s -> s.user("a", u -> u.authentication(Authentication.SERVICE_ACCOUNT_TOKEN)));
     addSecured("reserved user", ProblemCode.USER_INVALID, secured("slipway", "payments"));
+    ServiceAccount checkout = new ServiceAccount("checkout", "shop");
+    ClusterSpec implicit =
+        ClusterSpec.builder()
+            .kraft(k -> k.controllers(3))
+            .kafka(k -> k.brokers(3).version("4.3.1"))
+            .client(checkout)
+            .security(s -> {})
+            .build();
+    add(
+        "allowed account beside a user",
+        ProblemCode.IMPLICIT_PERMISSIONS,
+        implicit.toBuilder().security(s -> s.user("billing", u -> u.produce("payments"))).build(),
+        facts().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
+    add(
+        "removed user of an allowed account",
+        ProblemCode.IMPLICIT_PERMISSIONS,
+        implicit,
+        facts()
+            .clusterId("MkU3OEVBNTcwNTJENDM2Qg")
+            .deployed(
+                implicit.toBuilder()
+                    .security(s -> s.user("checkout", u -> u.serviceAccount(checkout)))
+                    .build())
+            .build());
+
     for (String name :
         List.of("Slipway", "ANONYMOUS", "slipway_probe", "ca_cluster_1", "listener_client")) {
       addSecured("reserved user " + name, ProblemCode.USER_INVALID, secured(name, "payments"));

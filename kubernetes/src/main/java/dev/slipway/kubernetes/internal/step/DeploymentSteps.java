@@ -22,6 +22,7 @@ public final class DeploymentSteps {
           new AllowMixedMesh(),
           new ApplyServices(),
           new IssueCredentials(),
+          new UpdatePermissions(),
           new BeginMigrationPhase(),
           new ApplyConfiguration(),
           new ApplyClientServices(),

@@ -142,9 +142,7 @@ public final class SecurityUpdater {
     // The addresses of Kubernetes nodes may be known only now that the pods run.
     sources.awaitCertificates(tracker);
     store.write(sources.complete(store.read(), Instant.now()));
-    Set<String> principals = new HashSet<>(annotations.read(AnnotationKey.PRINCIPALS));
-    principals.addAll(plan.principals());
-    annotations.write(AnnotationKey.PRINCIPALS, principals);
+    recordPrincipals();
     withBrokers(
         access,
         admin -> {
@@ -157,6 +155,26 @@ public final class SecurityUpdater {
         });
     annotations.write(AnnotationKey.PRINCIPALS, plan.principals());
     tracker.report("security", "all brokers have their certificates and users");
+  }
+
+  /**
+   * Sets the ACLs through the brokers that run. A failure is only reported, since the deployment
+   * may repair them.
+   */
+  void updatePermissions(KubernetesAccess access) {
+    recordPrincipals();
+    try (ClusterAdmin admin = access.admin()) {
+      admin.ensurePermissions(users(store.read(), access));
+      tracker.report("security", "the permissions are set, although not all brokers are ready");
+    } catch (IllegalStateException e) {
+      tracker.report("security", "the permissions can't be set yet: " + e.getMessage());
+    }
+  }
+
+  private void recordPrincipals() {
+    Set<String> principals = new HashSet<>(annotations.read(AnnotationKey.PRINCIPALS));
+    principals.addAll(plan.principals());
+    annotations.write(AnnotationKey.PRINCIPALS, principals);
   }
 
   private Map<String, BigInteger> reload(

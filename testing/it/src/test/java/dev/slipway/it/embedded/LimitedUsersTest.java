@@ -72,6 +72,7 @@ class LimitedUsersTest {
                                 user.streamsApplication("totals")
                                     .consume("orders")
                                     .produce("payments"))
+                        .user("client", user -> user.produce("payments"))
                         .user(
                             "jane@example.com",
                             user ->
@@ -197,6 +198,15 @@ class LimitedUsersTest {
       assertThatThrownBy(() -> producer.send(new ProducerRecord<>("pay-secret", "tea")).get())
           .hasCauseInstanceOf(TopicAuthorizationException.class);
     }
+  }
+
+  @Test
+  void refusesNameOfUserAndListener() throws Exception {
+    assertThatThrownBy(() -> kafka.clientSettings("client"))
+        .hasMessageContaining("both a user and a listener");
+    assertThatThrownBy(() -> kafka.clientProperties("client"))
+        .hasMessageContaining("clientSettingsAs");
+    SecuredClusters.assertWritesOnly("payments", kafka.clientSettingsAs("client"));
   }
 
   private static KafkaProducer<String, String> producer(Map<String, Object> settings) {

@@ -9,6 +9,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
@@ -222,5 +223,30 @@ class SecurityTest {
         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
       producer.send(new ProducerRecord<>(topic, "record")).get();
     }
+  }
+
+  @Test
+  @Tag("thorough")
+  void refusesRemovalOfUserThatWouldWidenPermissions(@TempDir Path folder) {
+    EmbeddedTarget target = EmbeddedTarget.create().dataIn(folder);
+    ClusterSpec implicit =
+        cluster("widened")
+            .kraft()
+            .kafka(kafka -> kafka.brokers(1).version("4.3.1"))
+            .allow(SecuredClusters.CHECKOUT)
+            .secured()
+            .build();
+    cluster(implicit)
+        .secured(
+            security ->
+                security.user(
+                    "checkout",
+                    user -> user.serviceAccount(SecuredClusters.CHECKOUT).produce("payments")))
+        .deployTo(target)
+        .close();
+
+    assertThatThrownBy(() -> target.deploy(implicit))
+        .isInstanceOf(InvalidPlanException.class)
+        .hasMessageContaining("[PLAN-098] clients[secured-apps/checkout]");
   }
 }

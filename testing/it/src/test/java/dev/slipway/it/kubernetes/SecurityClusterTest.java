@@ -16,6 +16,7 @@ import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
+import dev.slipway.core.target.ClusterNode;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
@@ -42,9 +43,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,7 +59,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Tests a secured cluster with each kind of listener. No change in these tests may restart a pod or
+ * Tests a secured cluster with each kind of listener. No change but the last may restart a pod or
  * lose a record.
  */
 @Tag("cluster")
@@ -438,5 +441,31 @@ class SecurityClusterTest {
     return real.client().pods().inNamespace(NAME).list().getItems().stream()
         .map(pod -> pod.getStatus().getContainerStatuses().get(0).getContainerID())
         .toList();
+  }
+
+  @Test
+  @Order(9)
+  void withdrawsPermissionWhileBrokerIsDown() throws Exception {
+    ledger.close();
+    kafka.broker(2).stop();
+    ClusterSpec without =
+        cluster(SPEC)
+            .secured(security -> security.user("billing", user -> user.produce("news")))
+            .build();
+    KubernetesTarget interrupted =
+        target.progress(
+            event -> {
+              if (event.message().startsWith("the permissions")) {
+                throw new IllegalCallerException(event.message());
+              }
+            });
+
+    assertThatThrownBy(() -> interrupted.deploy(without))
+        .hasMessageContaining("the permissions are set");
+
+    assertThat(kafka.broker(2).state()).isEqualTo(ClusterNode.State.STOPPED);
+    try (Admin billing = Admin.create(kafka.clientSettingsAs("billing", "mtls"))) {
+      Until.met(() -> billing.listTopics().names().get().equals(Set.of("news")));
+    }
   }
 }

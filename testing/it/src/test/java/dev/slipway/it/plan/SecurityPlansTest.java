@@ -18,6 +18,8 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.dsl.Sentence;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.ServerVersion;
@@ -184,5 +186,35 @@ class SecurityPlansTest {
                 "DELETE",
                 true,
                 "fd00:0:0:0:0:0:0:1"));
+  }
+
+  @Test
+  void refusesTokensForAccountThatOnlyPassedTheMesh() {
+    ServiceAccount checkout = new ServiceAccount("checkout", "shop");
+    ClusterSpec running =
+        cluster()
+            .kraft(3)
+            .kafka(kafka -> kafka.brokers(3).version("4.3.1"))
+            .mesh(istio())
+            .allow(checkout)
+            .secured(security -> security.user("billing", user -> user.produce("payments")))
+            .build();
+    KubernetesFacts facts = ThreeKubernetesNodes.facts().deployed(running).build();
+    ClusterSpec tokens =
+        cluster(running)
+            .secured(security -> security.listener("client", Authentication.SERVICE_ACCOUNT_TOKEN))
+            .build();
+
+    assertThatThrownBy(() -> Planner.plan(tokens, facts))
+        .hasMessageContaining("[PLAN-098] clients[shop/checkout]");
+    assertThat(
+            Planner.plan(tokens, ThreeKubernetesNodes.facts().deployed(tokens).build()).warnings())
+        .extracting(Problem::code)
+        .contains(ProblemCode.IMPLICIT_PERMISSIONS);
+    ClusterSpec named =
+        cluster(tokens)
+            .secured(security -> security.user("checkout", user -> user.serviceAccount(checkout)))
+            .build();
+    assertThat(SecurityPlan.user(Planner.plan(named, facts), "checkout").acls()).isEmpty();
   }
 }

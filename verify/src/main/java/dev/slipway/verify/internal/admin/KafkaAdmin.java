@@ -4,6 +4,8 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
+import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.replica.ReplicaAdmin;
@@ -351,6 +353,15 @@ public final class KafkaAdmin implements ClusterAdmin {
     try {
       new UserSynchronizer(admin, users).ensure(Deadline.in(timeout));
     } catch (ExecutionException | TimeoutException | IOException e) {
+      throw failure(e);
+    }
+  }
+
+  @Override
+  public void ensurePermissions(UserUpdate users) {
+    try {
+      new UserSynchronizer(admin, users).ensurePermissions();
+    } catch (ExecutionException | TimeoutException e) {
       throw failure(e);
     }
   }

@@ -33,8 +33,10 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
@@ -130,6 +132,18 @@ final class UserSynchronizer {
               "broker " + broker.id() + " doesn't apply the ACLs and passwords of the users");
         }
       }
+    }
+  }
+
+  /** Sets the ACLs and deletes passwords, without a request to a particular broker. */
+  void ensurePermissions() throws ExecutionException, TimeoutException {
+    replaceAcls(
+        KafkaAdmin.answer(admin.describeAcls(AclBindingFilter.ANY).values()).stream()
+            .filter(acl -> isManaged(acl.entry().principal()))
+            .collect(Collectors.toSet()));
+    for (UserScramCredentialAlteration deletion :
+        passwordDeletions(KafkaAdmin.answer(admin.describeUserScramCredentials().all()))) {
+      KafkaAdmin.answer(admin.alterUserScramCredentials(List.of(deletion)).all());
     }
   }
 
@@ -237,12 +251,12 @@ final class UserSynchronizer {
 
   private List<UserScramCredentialAlteration> passwordChanges()
       throws ExecutionException, TimeoutException, IOException {
-    var existing = new TreeMap<>(KafkaAdmin.answer(admin.describeUserScramCredentials().all()));
-    List<UserScramCredentialAlteration> changes = new ArrayList<>();
+    var existing = KafkaAdmin.answer(admin.describeUserScramCredentials().all());
+    List<UserScramCredentialAlteration> changes = passwordDeletions(existing);
     for (UserPlan user : users) {
       Optional<String> password = update.password(user.name());
       if (password.isPresent()
-          && (existing.remove(user.name()) == null
+          && (!existing.containsKey(user.name())
               || !acceptsPassword(0, user.name()).orElse(false))) {
         changes.add(
             new UserScramCredentialUpsertion(
@@ -251,16 +265,27 @@ final class UserSynchronizer {
                 password.get()));
       }
     }
-    existing.keySet().removeIf(user -> !isManaged(USER + user));
-    existing.forEach(
+    return changes;
+  }
+
+  private List<UserScramCredentialAlteration> passwordDeletions(
+      Map<String, UserScramCredentialsDescription> existing) {
+    Map<String, UserScramCredentialsDescription> former = new TreeMap<>(existing);
+    users.stream()
+        .map(UserPlan::name)
+        .filter(user -> update.password(user).isPresent())
+        .forEach(former::remove);
+    former.keySet().removeIf(user -> !isManaged(USER + user));
+    List<UserScramCredentialAlteration> deletions = new ArrayList<>();
+    former.forEach(
         (user, stored) ->
             stored
                 .credentialInfos()
                 .forEach(
                     credential ->
-                        changes.add(
-                            0, new UserScramCredentialDeletion(user, credential.mechanism()))));
-    return changes;
+                        deletions.add(
+                            new UserScramCredentialDeletion(user, credential.mechanism()))));
+    return deletions;
   }
 
   private List<ClientQuotaAlteration> quotaChanges() throws ExecutionException, TimeoutException {

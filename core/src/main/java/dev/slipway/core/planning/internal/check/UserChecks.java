@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.UserSpec;
@@ -12,6 +13,8 @@ import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.SecurityStage;
 import dev.slipway.core.planning.internal.input.TextSyntax;
+import dev.slipway.core.planning.internal.user.ImplicitUsers;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +40,14 @@ final class UserChecks {
     if (inputs.security().isEmpty()) {
       return;
     }
+    List<Problem> gained =
+        inputs.facts() instanceof KubernetesFacts facts
+            ? facts
+                .deployed()
+                .map(deployed -> ImplicitUsers.errors(deployed, inputs.spec(), facts))
+                .orElse(List.of())
+            : List.of();
+    (gained.isEmpty() ? ImplicitUsers.warnings(inputs) : gained).forEach(problems::add);
     Set<String> names = new HashSet<>();
     Set<String> objects = new HashSet<>();
     Set<String> principals = new HashSet<>();
