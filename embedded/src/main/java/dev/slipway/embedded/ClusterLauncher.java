@@ -205,7 +205,10 @@ final class ClusterLauncher {
       }
       EmbeddedSecurity.of(plan)
           .ifPresent(
-              security -> phases.timed("set users", () -> security.ensureUsers(limit.left())));
+              security ->
+                  phases.timed(
+                      "set users",
+                      () -> security.ensureUsers(limit.left(), !folder.isTemporary())));
       LOG.info("Started {}: {}", plan.name(), phases);
       return new LaunchResult(deployment, runtime, chosen);
     } catch (RuntimeException e) {

@@ -51,11 +51,18 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
         : as(login.user(), login.listener()).clientSettings();
   }
 
-  /** Sets the ACLs, passwords and quotas, and returns when each broker applies them. */
-  void ensureUsers(Duration limit) {
+  /**
+   * Sets the ACLs, passwords and quotas, and returns when each broker applies them.
+   *
+   * @param isKept whether the data may be that of an earlier start
+   */
+  void ensureUsers(Duration limit, boolean isKept) {
     SecurityFiles files = new SecurityFiles(plan);
     try (ClusterAdmin admin = admin()) {
       admin.ensureUsers(new StoredUsers(plan, files.read(), files.principals(), this), limit);
+      if (isKept) {
+        new CertificateReloader(plan, this, admin).deleteStoredPaths();
+      }
     } catch (IllegalStateException e) {
       throw new NotReadyException(
           "Cluster '" + plan.cluster().name() + "': its users can't be set: " + e.getMessage(),

@@ -61,7 +61,7 @@ final class PemCertificateAuthority implements CertificateAuthority {
     String text = "Slipway CA of " + cluster;
     X500Name name = name(text.substring(0, Math.min(LONGEST_NAME, text.length())));
     return new PemCertificateAuthority(
-        keys.getPrivate(), authority(name, name, keys.getPublic(), keys.getPrivate()));
+        keys.getPrivate(), authority(name, name, keys.getPublic(), keys));
   }
 
   static PemCertificateAuthority read(String exported) {
@@ -78,7 +78,7 @@ final class PemCertificateAuthority implements CertificateAuthority {
 
   /** Returns the certificate of a CA. It permits one CA below it, which is its successor. */
   private static X509CertificateHolder authority(
-      X500Name issuer, X500Name name, PublicKey own, PrivateKey ofIssuer) {
+      X500Name issuer, X500Name name, PublicKey own, KeyPair ofIssuer) {
     try {
       return signed(
           builder(issuer, name, own, Instant.now().plus(CA_VALIDITY))
@@ -87,8 +87,12 @@ final class PemCertificateAuthority implements CertificateAuthority {
               .addExtension(
                   Extension.subjectKeyIdentifier,
                   false,
-                  new JcaX509ExtensionUtils().createSubjectKeyIdentifier(own)),
-          ofIssuer);
+                  new JcaX509ExtensionUtils().createSubjectKeyIdentifier(own))
+              .addExtension(
+                  Extension.authorityKeyIdentifier,
+                  false,
+                  new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(ofIssuer.getPublic())),
+          ofIssuer.getPrivate());
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
       throw new IllegalStateException("certificate of " + name + ": " + e, e);
     }
@@ -105,7 +109,8 @@ final class PemCertificateAuthority implements CertificateAuthority {
                         certificate.getSubject(),
                         holder(other).getSubject(),
                         Pem.certificates(other).get(0).getPublicKey(),
-                        key)))));
+                        new KeyPair(
+                            Pem.certificates(certificate()).get(0).getPublicKey(), key))))));
   }
 
   @Override

@@ -14,17 +14,28 @@ import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.GivenCertificate;
 import dev.slipway.core.target.CertificateAuthority;
 import java.io.StringWriter;
+import java.math.BigInteger;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.io.pem.PemObject;
 import org.junit.jupiter.api.Test;
 
 /** Tests which credentials are issued, kept and refused. */
@@ -114,5 +125,71 @@ class CredentialsTest {
     assertThatThrownBy(() -> GivenCertificate.of(pem, "text", ca, HOSTS))
         .hasMessageContaining("no certificate");
     assertThatThrownBy(() -> factory.toPkcs8(ca)).hasMessageContaining("no private key");
+  }
+
+  @Test
+  void sortsChainOfGivenCertificate() {
+    CertificateAuthority intermediate = factory.create("intermediate");
+    String leaf = intermediate.issue("kafka", HOSTS);
+    String signed = company.crossSign(intermediate.certificate());
+
+    for (String chain :
+        List.of(
+            signed + leaf,
+            company.certificate() + signed + leaf,
+            leaf + company.certificate() + pem + signed)) {
+      assertThat(GivenCertificate.of(leaf, chain, company.certificate(), HOSTS).algorithm())
+          .isEqualTo("EC");
+    }
+  }
+
+  @Test
+  void matchesHostsAsJavaClientsDo() throws Exception {
+    String own = selfSigned(Instant.now().minusSeconds(60), "192.0.2.10", "broker-*.example.com");
+
+    assertThat(
+            Pem.missingHosts(
+                Pem.certificates(own).get(0),
+                List.of("broker-0.example.com", "other.example.com", "192.0.2.10")))
+        .containsExactly("other.example.com", "192.0.2.10");
+    assertThatThrownBy(() -> GivenCertificate.of(own, own, own, List.of("192.0.2.10")))
+        .hasMessageContaining("an IP address doesn't count as a DNS name");
+  }
+
+  @Test
+  void waitsForCertificateOfIssuerWithFasterClock() throws Exception {
+    String fresh = selfSigned(Instant.now().plusSeconds(2), HOSTS.get(0));
+    String later = selfSigned(Instant.now().plus(Duration.ofHours(1)), HOSTS.get(0));
+
+    assertThatCode(() -> GivenCertificate.of(fresh, fresh, fresh, HOSTS))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> GivenCertificate.of(later, later, later, HOSTS))
+        .hasMessageContaining("by the clock of this computer");
+  }
+
+  /** Returns a key with a certificate that has these texts as DNS names. */
+  private static String selfSigned(Instant begin, String... names) throws Exception {
+    KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+    X500Name subject = new X500Name("CN=own");
+    X509CertificateHolder certificate =
+        new JcaX509v3CertificateBuilder(
+                subject,
+                BigInteger.ONE,
+                Date.from(begin),
+                Date.from(begin.plus(Duration.ofDays(1))),
+                subject,
+                keys.getPublic())
+            .addExtension(
+                Extension.subjectAlternativeName,
+                false,
+                new GeneralNames(
+                    Stream.of(names)
+                        .map(name -> new GeneralName(GeneralName.dNSName, name))
+                        .toArray(GeneralName[]::new)))
+            .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+    return PemCertificateAuthority.pem(
+        List.of(
+            new PemObject("PRIVATE KEY", keys.getPrivate().getEncoded()),
+            new PemObject("CERTIFICATE", certificate.getEncoded())));
   }
 }

@@ -8,6 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.junit.jupiter.api.Test;
 
 class PemCertificateAuthorityTest {
@@ -42,5 +45,22 @@ class PemCertificateAuthorityTest {
         pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes(StandardCharsets.US_ASCII);
     return (X509Certificate)
         CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(text));
+  }
+
+  /** Strict clients, such as those of Python 3.13, require the identifier. */
+  @Test
+  void namesItsKeyInCertificateOfItsSuccessor() throws Exception {
+    String signed =
+        authority.crossSign(CertificateAuthority.Factory.load().create("next").certificate());
+
+    assertThat(
+            AuthorityKeyIdentifier.fromExtensions(
+                    new JcaX509CertificateHolder(certificate(signed)).getExtensions())
+                .getKeyIdentifierOctets())
+        .isEqualTo(
+            SubjectKeyIdentifier.fromExtensions(
+                    new JcaX509CertificateHolder(certificate(authority.certificate()))
+                        .getExtensions())
+                .getKeyIdentifier());
   }
 }

@@ -40,7 +40,8 @@ public final class Pem {
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String KEY = "PRIVATE KEY";
   private static final int LINE_LENGTH = 64;
-  private static final Set<Integer> DNS_NAME_OR_IP_ADDRESS = Set.of(2, 7);
+  private static final int DNS_NAME = 2;
+  private static final int IP_ADDRESS = 7;
 
   private Pem() {}
 
@@ -108,7 +109,8 @@ public final class Pem {
   }
 
   private static IllegalArgumentException malformed(CertificateException cause) {
-    return new IllegalArgumentException("a malformed certificate (expected: X.509)", cause);
+    return new IllegalArgumentException(
+        "a malformed certificate: " + cause.getMessage() + " (expected: X.509)", cause);
   }
 
   /**
@@ -190,10 +192,14 @@ public final class Pem {
 
   /** Returns the DNS names and IP addresses of a certificate. */
   public static List<String> hosts(X509Certificate certificate) {
+    return hosts(certificate, Set.of(DNS_NAME, IP_ADDRESS));
+  }
+
+  private static List<String> hosts(X509Certificate certificate, Set<Integer> types) {
     try {
       return Stream.ofNullable(certificate.getSubjectAlternativeNames())
           .flatMap(Collection::stream)
-          .filter(name -> DNS_NAME_OR_IP_ADDRESS.contains((Integer) name.get(0)))
+          .filter(name -> types.contains((Integer) name.get(0)))
           .map(name -> canonical((String) name.get(1)))
           .toList();
     } catch (CertificateException e) {
@@ -201,14 +207,23 @@ public final class Pem {
     }
   }
 
-  /** Returns those hosts for which a certificate isn't valid. */
+  /** Returns those hosts for which a certificate isn't valid, by the rules of Java's clients. */
   public static List<String> missingHosts(X509Certificate certificate, Collection<String> hosts) {
-    Set<String> valid = Set.copyOf(hosts(certificate));
+    Set<String> addresses = Set.copyOf(hosts(certificate, Set.of(IP_ADDRESS)));
+    Set<String> names = Set.copyOf(hosts(certificate, Set.of(DNS_NAME)));
+    List<Pattern> wildcards =
+        names.stream()
+            .filter(name -> name.matches("[^.]*\\*[^.]*\\..+"))
+            .map(name -> Pattern.compile(Pattern.quote(name).replace("*", "\\E[^.]*\\Q")))
+            .toList();
     return hosts.stream()
         .filter(
             host ->
-                !valid.contains(canonical(host))
-                    && !valid.contains(canonical(host).replaceFirst("^[^.]+\\.", "*.")))
+                host.matches("[0-9.]+|.*:.*")
+                    ? !addresses.contains(canonical(host))
+                    : !names.contains(canonical(host))
+                        && wildcards.stream()
+                            .noneMatch(name -> name.matcher(canonical(host)).matches()))
         .toList();
   }
 

@@ -45,6 +45,10 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
   private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(1);
 
   private record BrokerListener(int broker, ListenerPlan listener) {
+    String setting() {
+      return SecurityPlan.prefix(listener) + "ssl.keystore.location";
+    }
+
     @Override
     public String toString() {
       return listener.kafkaName() + " of broker " + broker;
@@ -126,9 +130,10 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
     }
     Collection<BrokerListener> pending =
         replaced.isEmpty() ? differences(running(), stored).keySet() : running();
+    Collection<BrokerListener> requested = List.copyOf(pending);
     Duration interval = FIRST_INTERVAL;
     while (!pending.isEmpty()) {
-      List<String> reasons = request(pending);
+      List<String> reasons = request(pending, true);
       boolean inTime = limit.sleep(interval);
       Map<BrokerListener, String> differences = differences(pending, stored);
       if (!differences.isEmpty()) { // A broker that has stopped reads the file at its start.
@@ -145,6 +150,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
                         Pem.certificateText(
                             former.find(Credentials.CLIENT_TRUST).orElse("")
                                 + stored.find(Credentials.CLIENT_TRUST).orElse("")))));
+        reasons.addAll(request(requested, false));
         throw new NotReadyException(
             "Cluster '"
                 + plan.cluster().name()
@@ -160,6 +166,8 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
       pending = differences.keySet();
       interval = Collections.min(List.of(interval.multipliedBy(2), LONGEST_INTERVAL));
     }
+    // A path that stays is deleted by the next start or deployment.
+    request(requested, false);
     return plan.tlsListeners().stream()
         .collect(
             Collectors.toMap(
@@ -167,16 +175,46 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
   }
 
   /**
-   * Sets the unchanged paths of the key stores, upon which Kafka reads them. Returns the errors.
+   * Deletes the paths of key stores that an interrupted renewal, or an earlier version, has left in
+   * the metadata.
    */
-  private List<String> request(Collection<BrokerListener> listeners) {
+  public void deleteStoredPaths() {
+    List<BrokerListener> all = running();
+    Map<Integer, Map<String, ClusterAdmin.SettingInForce>> settings =
+        admin.settings(
+            all.stream().map(BrokerListener::setting).distinct().toList(),
+            all.stream().map(BrokerListener::broker).distinct().toList());
+    List<String> errors =
+        request(
+            all.stream()
+                .filter(
+                    one ->
+                        Optional.ofNullable(
+                                settings.getOrDefault(one.broker, Map.of()).get(one.setting()))
+                            .filter(ClusterAdmin.SettingInForce::changed)
+                            .isPresent())
+                .toList(),
+            false);
+    if (!errors.isEmpty()) {
+      throw new IllegalStateException(String.join("; ", errors));
+    }
+  }
+
+  /**
+   * Sets the unchanged paths of the key stores, upon which Kafka reads them, or deletes the
+   * settings. Kafka would prefer them to the files of the brokers, also after their folder has
+   * moved. Returns the errors.
+   */
+  private List<String> request(Collection<BrokerListener> listeners, boolean sets) {
     Map<Integer, Map<String, Optional<String>>> settings = new TreeMap<>();
     for (BrokerListener one : listeners) {
       settings
           .computeIfAbsent(one.broker, broker -> new TreeMap<>())
           .put(
-              SecurityPlan.prefix(one.listener) + "ssl.keystore.location",
-              Optional.of(plan.folder() + "/" + SecurityPlan.keyStore(one.listener)));
+              one.setting(),
+              sets
+                  ? Optional.of(plan.folder() + "/" + SecurityPlan.keyStore(one.listener))
+                  : Optional.empty());
     }
     List<String> errors = new ArrayList<>();
     settings.forEach(

@@ -2,14 +2,19 @@ package dev.slipway.core.security;
 
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.probe.Pem;
+import dev.slipway.core.probe.TimeLimit;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
@@ -26,6 +31,9 @@ public final class GivenCertificate {
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
 
+  /** The time by which this clock may be behind that of an issuer. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(2);
+
   private final String keyStore;
   private final String ca;
 
@@ -38,14 +46,15 @@ public final class GivenCertificate {
    * Checks a certificate. All texts are in the PEM format.
    *
    * @param key the private key, in PKCS#8
-   * @param chain the certificate, then those of intermediate CAs
+   * @param chain the certificate and those of intermediate CAs, in any order
    * @param ca the certificate of the root CA; blank if the JDK trusts it
    * @param hosts the hosts for which the certificate has to be valid
    * @throws IllegalArgumentException if a broker or a client would refuse it
    */
   public static GivenCertificate of(String key, String chain, String ca, Collection<String> hosts) {
-    String keyStore = Pem.keyText(key) + Pem.certificateText(chain);
-    List<X509Certificate> certificates = Pem.certificates(keyStore);
+    List<X509Certificate> certificates = inOrder(Pem.keyText(key), Pem.certificates(chain));
+    String keyStore =
+        Pem.keyText(key) + certificates.stream().map(Pem::text).collect(Collectors.joining());
     X509Certificate leaf = certificates.get(0);
     List<String> missing = Pem.missingHosts(leaf, hosts);
     if (!missing.isEmpty()) {
@@ -54,12 +63,16 @@ public final class GivenCertificate {
               + PrintableText.of(Pem.hosts(leaf).toString())
               + " (expected: also for "
               + missing
+              + (missing.stream().anyMatch(Pem.hosts(leaf)::contains)
+                  ? "; an IP address doesn't count as a DNS name"
+                  : "")
               + ")");
     }
+    awaitValidity(certificates);
     try {
-      requirePair(leaf, Pem.key(keyStore));
+
       leaf.checkValidity();
-      // Kafka loads the chain into a store of this type, which refuses a wrong order.
+      // Kafka loads the chain into a store of this type.
       Pem.keyStore(keyStore, "PKCS12", new char[0]);
       X509TrustManager trust = Pem.trustManager(ca);
       trust.checkServerTrusted(certificates.toArray(X509Certificate[]::new), "UNKNOWN");
@@ -86,21 +99,81 @@ public final class GivenCertificate {
     }
   }
 
-  private static void requirePair(X509Certificate certificate, PrivateKey key)
-      throws GeneralSecurityException {
-    String algorithm = SIGNATURES.get(key.getAlgorithm());
-    if (algorithm == null) {
+  /** Returns the certificate of the key, and then the issuer of each. Others are left out. */
+  private static List<X509Certificate> inOrder(String key, List<X509Certificate> certificates) {
+    // A file may still have certificates that were renewed since.
+    List<X509Certificate> left =
+        certificates.stream()
+            .distinct()
+            .sorted(Comparator.comparing(X509Certificate::getNotAfter).reversed())
+            .collect(Collectors.toCollection(ArrayList::new));
+    Optional<X509Certificate> next =
+        left.stream().filter(certificate -> isPair(certificate, key)).findFirst();
+    if (next.isEmpty()) {
       throw new IllegalArgumentException(
-          "a key for " + key.getAlgorithm() + " (expected: RSA or EC)");
+          "the key of another certificate (expected: the RSA or EC key of one in the chain)");
     }
-    Signature signature = Signature.getInstance(algorithm);
-    signature.initSign(key);
-    byte[] signed = signature.sign();
-    signature.initVerify(certificate.getPublicKey());
-    if (!signature.verify(signed)) {
+    List<X509Certificate> chain = new ArrayList<>();
+    while (next.isPresent()) {
+      X509Certificate issued = next.get();
+      chain.add(issued);
+      left.remove(issued);
+      next =
+          certificates.stream()
+              .filter(left::contains)
+              .filter(issuer -> isIssuer(issuer, issued))
+              .findFirst();
+    }
+    return chain;
+  }
+
+  private static boolean isIssuer(X509Certificate issuer, X509Certificate issued) {
+    try {
+      issued.verify(issuer.getPublicKey());
+      return issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal());
+    } catch (GeneralSecurityException ofAnotherKey) {
+      return false;
+    }
+  }
+
+  private static boolean isPair(X509Certificate certificate, String key) {
+    try {
+      Signature signature =
+          Signature.getInstance(
+              SIGNATURES.getOrDefault(certificate.getPublicKey().getAlgorithm(), ""));
+      signature.initSign(Pem.key(key + Pem.text(certificate)));
+      byte[] signed = signature.sign();
+      signature.initVerify(certificate.getPublicKey());
+      return signature.verify(signed);
+    } catch (GeneralSecurityException | IllegalArgumentException ofAnotherAlgorithm) {
+      return false;
+    }
+  }
+
+  /** Waits until certificates are valid by this clock. Not every issuer backdates them. */
+  private static void awaitValidity(List<X509Certificate> certificates) {
+    Instant begin =
+        certificates.stream()
+            .map(certificate -> certificate.getNotBefore().toInstant())
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    Instant now = Instant.now();
+    if (begin.isAfter(now.plus(CLOCK_SKEW))) {
       throw new IllegalArgumentException(
-          "the key of another certificate (expected: that of the first certificate)");
+          "a certificate that is valid from "
+              + begin
+              + " (expected: from now, which is "
+              + now
+              + " by the clock of this computer)");
     }
+    if (begin.isAfter(now)) {
+      TimeLimit.in(CLOCK_SKEW).sleep(Duration.between(now, begin).plusMillis(1));
+    }
+  }
+
+  /** Returns the algorithm of the key: {@code RSA} or {@code EC}. */
+  public String algorithm() {
+    return Pem.key(keyStore).getAlgorithm();
   }
 
   String keyStore() {

@@ -967,6 +967,36 @@ final class ProblemCases {
         ProblemCode.USER_INVALID,
         s -> s.user("a", u -> u.authentication(Authentication.SERVICE_ACCOUNT_TOKEN)));
     addSecured("reserved user", ProblemCode.USER_INVALID, secured("slipway", "payments"));
+    String rsa = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";
+    add(
+        "cipher suite for RSA",
+        ProblemCode.SETTING_LOCKS_OUT,
+        cluster(
+            z -> z.servers(3),
+            k -> k.brokers(3).setting("ssl.cipher.suites", rsa),
+            c -> c.security(s -> {})));
+    add(
+        "cipher suite of a disabled protocol",
+        ProblemCode.SETTING_LOCKS_OUT,
+        cluster(
+            z -> z.servers(3),
+            k ->
+                k.brokers(3)
+                    .setting("ssl.cipher.suites", rsa + ",TLS_AES_256_GCM_SHA384")
+                    .setting("listener.name.client.ssl.enabled.protocols", "TLSv1.2"),
+            c -> c.security(s -> {})));
+    add(
+        "cipher suite for RSA between servers",
+        ProblemCode.SETTING_LOCKS_OUT,
+        cluster(
+            z -> z.servers(3).setting("ssl.quorum.ciphersuites", rsa),
+            k -> k.brokers(3),
+            c -> c.security(s -> {})));
+    add(
+        "security with ZooKeeper 3.8",
+        ProblemCode.SECURITY_WITHOUT_KRAFT,
+        cluster(z -> z.servers(3).version("3.8.4"), k -> k.brokers(3), c -> c.security(s -> {})));
+
     ServiceAccount checkout = new ServiceAccount("checkout", "shop");
     ClusterSpec implicit =
         ClusterSpec.builder()

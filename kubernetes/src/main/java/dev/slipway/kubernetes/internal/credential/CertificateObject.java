@@ -28,14 +28,20 @@ import java.util.stream.Stream;
  * so both are deleted together.
  *
  * @param name the name of the Certificate and of its Secret
+ * @param requestsEcKey whether the cipher suites exclude the default, which is RSA
  * @see <a href="https://cert-manager.io/docs/usage/certificate/">cert-manager: Certificate
  *     resource</a>
  */
 record CertificateObject(
-    KubernetesClient client, String namespace, String name, ListenerSecuritySpec listener) {
+    KubernetesClient client,
+    String namespace,
+    String name,
+    ListenerSecuritySpec listener,
+    boolean requestsEcKey) {
   private static final String GROUP = "cert-manager.io";
   private static final String API_VERSION = GROUP + "/v1";
   private static final String KIND = "Certificate";
+  private static final int LONGEST_SUBJECT = 64;
 
   /** Throws if cert-manager isn't installed, or the account may not apply its objects. */
   void requirePossible() {
@@ -121,8 +127,7 @@ record CertificateObject(
         new TreeMap<>(
             hosts.stream()
                 .collect(
-                    Collectors.groupingBy(
-                        host -> host.matches("[0-9.]+|.*:.*") ? "ipAddresses" : "dnsNames")));
+                    Collectors.groupingBy(host -> isAddress(host) ? "ipAddresses" : "dnsNames")));
     spec.put("secretName", name);
     spec.put(
         "issuerRef",
@@ -133,7 +138,19 @@ record CertificateObject(
             listener.issuer().isPresent() ? "Issuer" : "ClusterIssuer",
             "name",
             listener.issuer().or(listener::clusterIssuer).orElseThrow()));
-    spec.put("privateKey", Map.of("encoding", "PKCS8", "rotationPolicy", "Always"));
+    // Java can't parse a self-signed certificate without a subject, and some issuers require a
+    // common name.
+    spec.put("subject", Map.of("organizations", List.of(namespace)));
+    Stream.concat(listener.hosts().stream(), hosts.stream().sorted())
+        .filter(host -> !isAddress(host) && host.length() <= LONGEST_SUBJECT)
+        .findFirst()
+        .ifPresent(host -> spec.put("commonName", host));
+    Map<String, String> key =
+        new TreeMap<>(Map.of("encoding", "PKCS8", "rotationPolicy", "Always"));
+    if (requestsEcKey) {
+      key.put("algorithm", "ECDSA");
+    }
+    spec.put("privateKey", key);
     spec.put("usages", List.of("digital signature", "key encipherment", "server auth"));
     return new GenericKubernetesResourceBuilder()
         .withApiVersion(API_VERSION)
@@ -151,6 +168,10 @@ record CertificateObject(
         .endMetadata()
         .addToAdditionalProperties("spec", spec)
         .build();
+  }
+
+  private static boolean isAddress(String host) {
+    return host.matches("[0-9.]+|.*:.*");
   }
 
   @Override

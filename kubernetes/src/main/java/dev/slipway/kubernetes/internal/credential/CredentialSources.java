@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.internal.credential.CipherSuites;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -119,7 +120,16 @@ public final class CredentialSources {
         .map(
             name ->
                 new CertificateObject(
-                    client, namespace, name, plan.spec().listener(listener.name())));
+                    client,
+                    namespace,
+                    name,
+                    plan.spec().listener(listener.name()),
+                    suites(listener).filter(suites -> !suites.fit("RSA")).isPresent()));
+  }
+
+  private Optional<CipherSuites> suites(ListenerPlan listener) {
+    return CipherSuites.ofListener(
+        plan.cluster().spec().kafka().settings(), SecurityPlan.prefix(listener));
   }
 
   private Optional<GivenCertificate> given(ListenerPlan listener) {
@@ -146,11 +156,23 @@ public final class CredentialSources {
                 + new TreeSet<>(secret.keySet())
                 + " (expected: it exists, with tls.crt and tls.key)");
       }
-      return GivenCertificate.of(
-          CertificateAuthority.Factory.load().toPkcs8(key),
-          chain,
-          secret.getOrDefault("ca.crt", ""),
-          hosts.required(listener));
+      GivenCertificate certificate =
+          GivenCertificate.of(
+              CertificateAuthority.Factory.load().toPkcs8(key),
+              chain,
+              secret.getOrDefault("ca.crt", ""),
+              hosts.required(listener));
+      Optional<CipherSuites> unusable =
+          suites(listener).filter(suites -> !suites.fit(certificate.algorithm()));
+      if (unusable.isPresent()) {
+        throw new IllegalArgumentException(
+            "a key for "
+                + certificate.algorithm()
+                + " (expected: one for a suite in "
+                + unusable.get().setting()
+                + ")");
+      }
+      return certificate;
     } catch (IllegalArgumentException e) {
       throw new ApplyException(
           "Cluster '"

@@ -149,6 +149,7 @@ public final class SecurityUpdater {
           BrokerConfigurator.awaitBrokers(
               plan.cluster().name(), plan.cluster().brokers().size(), admin, tracker);
           reload(former, access, admin);
+          new CertificateReloader(plan, access, admin).deleteStoredPaths();
           admin.ensureUsers(users(store.read(), access), tracker.left());
           registerTemporaryListeners(access, admin);
           return true;

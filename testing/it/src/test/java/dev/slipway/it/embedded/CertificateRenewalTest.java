@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -31,6 +32,9 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the renewal of certificates while brokers serve. */
 @Tag("thorough")
@@ -123,6 +127,25 @@ class CertificateRenewalTest {
       kafka.broker(0).stop();
       kafka.broker(0).start();
       assertThat(SecuredClusters.serialNumbers(kafka, "client")).isEqualTo(before);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void startsInMovedFolderAfterRenewal(boolean kraft, @TempDir Path temp) throws Exception {
+    ClusterSpec spec =
+        (kraft ? cluster("moved").kraft() : cluster("moved").zookeeper(1))
+            .kafka(1)
+            .secured()
+            .build();
+    EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+    try (EmbeddedDeployment kafka = target.dataIn(temp.resolve("first")).deploy(spec)) {
+      kafka.renewCertificates();
+    }
+
+    try (EmbeddedDeployment kafka =
+        target.dataIn(Files.move(temp.resolve("first"), temp.resolve("second"))).deploy(spec)) {
+      assertThat(kafka.verify(Until.LIMIT).failures()).isEmpty();
     }
   }
 }

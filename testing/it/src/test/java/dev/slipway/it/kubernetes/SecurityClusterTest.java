@@ -347,6 +347,9 @@ class SecurityClusterTest {
     assertThat(deployed).isNotDone();
     GenericKubernetesResource certificate = object.require();
     assertThat(certificate.<String>get("spec", "issuerRef", "kind")).isEqualTo("ClusterIssuer");
+    assertThat(certificate.<String>get("spec", "commonName")).isEqualTo("kafka.example.com");
+    assertThat(certificate.<List<String>>get("spec", "subject", "organizations"))
+        .containsExactly(NAME);
     List<String> hosts = new ArrayList<>(certificate.<List<String>>get("spec", "dnsNames"));
     hosts.addAll(certificate.<List<String>>get("spec", "ipAddresses"));
 

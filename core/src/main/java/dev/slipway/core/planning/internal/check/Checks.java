@@ -35,6 +35,7 @@ public final class Checks {
     ListenerSecurityChecks.run(inputs, problems);
     SecurityChecks.run(inputs, listeners, problems);
     UserChecks.run(inputs, listeners, problems);
+    CipherSuiteChecks.run(inputs, listeners, problems);
     ReplicationChecks.run(inputs, brokers, problems);
     TopicChecks.run(inputs, problems);
     // The temporary listener of a migration comes last, and isn't part of the specification.

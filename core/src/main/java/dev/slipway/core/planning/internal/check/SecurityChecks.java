@@ -27,10 +27,10 @@ import java.util.regex.Pattern;
 /** Checks the listeners of a secured cluster, and that its metadata is protected, too. */
 public final class SecurityChecks {
   /**
-   * The first version of ZooKeeper that can refuse clients without a certificate at a port with
-   * status commands.
+   * The first version of ZooKeeper whose servers accept each other's certificates without reverse
+   * DNS names.
    */
-  private static final Version FIRST_ZOOKEEPER = new Version(3, 7, 0);
+  private static final Version FIRST_ZOOKEEPER = new Version(3, 9, 0);
 
   /** The paths that Kafka finds by a URL. It doesn't decode escaped characters. */
   private static final Pattern URL_PATH = Pattern.compile("[\\p{L}\\p{N}_./:\\\\~+@=-]+");
@@ -126,7 +126,7 @@ public final class SecurityChecks {
                     ProblemCode.SECURITY_WITHOUT_KRAFT,
                     "zookeeper.version",
                     version,
-                    "3.7 or later, which refuses clients without a certificate",
+                    "3.9 or later, since earlier servers need reverse DNS names of each other for TLS",
                     "upgrade ZooKeeper first"));
   }
 
