@@ -12,6 +12,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
+import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
@@ -255,7 +256,9 @@ public final class EmbeddedDeployment implements Deployment {
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
     Duration most = TimeLimit.positive("verification limit", limit);
-    VerificationReport report = verifier().verify(plan(), new Loopback(), most);
+    VerificationReport probed = verifier().verify(plan(), new Loopback(), most);
+    VerificationReport report =
+        EmbeddedSecurity.of(plan()).map(security -> security.withExpiry(probed)).orElse(probed);
     List<String> notes = new ArrayList<>(report.notes());
     failures
         .all()

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -9,6 +10,7 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.ClientLogin;
@@ -16,6 +18,7 @@ import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.StoredUsers;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +73,11 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
           e);
     }
     files.storePrincipals(plan.principals());
+  }
+
+  VerificationReport withExpiry(VerificationReport report) {
+    return CertificateExpiry.addTo(
+        report, CertificateExpiry.of(plan, new SecurityFiles(plan).read()), Instant.now());
   }
 
   Map<String, BigInteger> renewCertificates() {

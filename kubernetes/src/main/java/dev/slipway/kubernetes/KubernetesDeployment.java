@@ -8,6 +8,7 @@ import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
@@ -21,6 +22,7 @@ import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.ClusterDiagnoser;
+import dev.slipway.kubernetes.internal.credential.CredentialVerification;
 import dev.slipway.kubernetes.internal.engine.AddressFollower;
 import dev.slipway.kubernetes.internal.engine.Deletion;
 import dev.slipway.kubernetes.internal.node.ServerPod;
@@ -152,7 +154,7 @@ public final class KubernetesDeployment implements Deployment {
           new ClusterAttacher(target)
               .plan(plan().name(), PodNames.namespace(plan(), NodeRole.BROKER));
       try (KubernetesAccess current = new KubernetesAccess(target, deployed)) {
-        return SecurityUpdater.of(target.client(), deployed, tracker)
+        return SecurityUpdater.of(target, deployed, tracker)
             .map(security -> security.renew(current))
             .orElseGet(Deployment.super::renewCertificates);
       }
@@ -330,7 +332,11 @@ public final class KubernetesDeployment implements Deployment {
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
     Duration most = TimeLimit.positive("verification limit", limit);
-    VerificationReport report = target.verifier().verify(plan(), access, most);
+    VerificationReport probed = target.verifier().verify(plan(), access, most);
+    VerificationReport report =
+        SecurityPlan.of(plan())
+            .map(security -> new CredentialVerification(target.client(), security).addTo(probed))
+            .orElse(probed);
     lastVerification = Optional.of(report);
     return report;
   }

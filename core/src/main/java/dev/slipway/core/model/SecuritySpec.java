@@ -3,6 +3,7 @@ package dev.slipway.core.model;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.immutables.value.Value;
 
@@ -53,6 +54,13 @@ public abstract class SecuritySpec {
   }
 
   /**
+   * The URL at which the issuer of ServiceAccount tokens publishes its keys, which is its {@code
+   * jwks_uri}. Brokers then read new keys by themselves. An embedded cluster uses only a URL of
+   * {@code localhost}. If unspecified, brokers have a copy of the keys from the last deployment.
+   */
+  @Format(TextFormat.URL) public abstract Optional<String> signingKeys();
+
+  /**
    * The stage of a running cluster on Kubernetes between plaintext and secured, from 1 to {@value
    * #MIGRATION_STAGES}. A deployment sets it in the stored specification, so that the next one can
    * continue after an interruption. It is ignored in a specification that you deploy. If
@@ -75,13 +83,14 @@ public abstract class SecuritySpec {
   }
 
   @Value.Check
-  void check() {
+  SecuritySpec check() {
     Require.atLeast(1, "caGeneration", caGeneration());
     Require.atLeast(0, "trustedCaGeneration", trustedCaGeneration());
     if (migrationStage() < 0 || migrationStage() > MIGRATION_STAGES) {
       throw new IllegalArgumentException(
           "migrationStage: " + migrationStage() + " (expected: 0-" + MIGRATION_STAGES + ")");
     }
+    return SpecAttribute.normalize(this, ImmutableSecuritySpec.builder());
   }
 
   /** Returns a new builder of a cluster's security. */
@@ -106,6 +115,7 @@ public abstract class SecuritySpec {
         .unless(false, "deleteOtherUsers", deleteOtherUsers())
         .unless(1, "caGeneration", caGeneration())
         .unless(0, "trustedCaGeneration", trustedCaGeneration())
+        .optional("signingKeys", signingKeys())
         .unless(0, "migrationStage", migrationStage())
         .toString();
   }
@@ -151,6 +161,9 @@ public abstract class SecuritySpec {
 
     /** Sets {@link SecuritySpec#trustedCaGeneration()}. */
     Builder trustedCaGeneration(int generation);
+
+    /** Sets {@link SecuritySpec#signingKeys()}. */
+    Builder signingKeys(String url);
 
     /** Sets {@link SecuritySpec#migrationStage()}. */
     Builder migrationStage(int stage);

@@ -72,6 +72,8 @@ public enum TextFormat {
   APPLICATION_ID,
   /** A key in the data of a Kubernetes Secret. */
   SECRET_KEY,
+  /** The URL of a document that brokers read. */
+  URL,
   /** The name of a setting. */
   SETTING_NAME,
   /** The value of a setting, which may be a secret. */

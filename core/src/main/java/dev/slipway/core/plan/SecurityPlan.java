@@ -108,6 +108,11 @@ public record SecurityPlan(ClusterPlan cluster, SecuritySpec spec, String folder
     return UserPlan.isAccepted(authentication, cluster.listeners());
   }
 
+  /** Checks whether brokers verify tokens with a copy of the API server's keys. */
+  public boolean storesSigningKeys() {
+    return accepts(Authentication.SERVICE_ACCOUNT_TOKEN) && spec.signingKeys().isEmpty();
+  }
+
   /** Returns the users of applications. */
   public List<UserPlan> users() {
     return UserPlan.of(cluster.spec(), cluster.listeners());

@@ -192,9 +192,13 @@ public final class CredentialIssuer {
 
   /** Checks whether a certificate is in the last third of its validity. */
   public static boolean isDue(X509Certificate certificate, Instant now) {
+    return now.isAfter(due(certificate));
+  }
+
+  /** Returns the beginning of the last third of a certificate's validity. */
+  public static Instant due(X509Certificate certificate) {
     Instant end = certificate.getNotAfter().toInstant();
-    return now.isAfter(
-        end.minus(Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(3)));
+    return end.minus(Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(3));
   }
 
   private boolean isIssuedBy(String kind, String pem) {

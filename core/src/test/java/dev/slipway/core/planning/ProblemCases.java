@@ -967,6 +967,14 @@ final class ProblemCases {
         ProblemCode.USER_INVALID,
         s -> s.user("a", u -> u.authentication(Authentication.SERVICE_ACCOUNT_TOKEN)));
     addSecured("reserved user", ProblemCode.USER_INVALID, secured("slipway", "payments"));
+    addSecured(
+        "signing keys without TLS",
+        ProblemCode.TEXT_INVALID,
+        s -> s.signingKeys("http://issuer.example.com/keys"));
+    add(
+        "signing keys without tokens",
+        ProblemCode.LISTENER_SECURITY,
+        cluster(c -> c.security(s -> s.signingKeys("https://issuer.example.com/keys"))));
     String rsa = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";
     add(
         "cipher suite for RSA",

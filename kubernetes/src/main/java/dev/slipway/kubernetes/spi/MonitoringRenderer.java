@@ -2,6 +2,8 @@ package dev.slipway.kubernetes.spi;
 
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.plan.CompanionPlan;
+import java.time.Instant;
+import java.util.Map;
 
 /** Adds monitoring to a cluster. There can be only one such renderer on the class path. */
 public interface MonitoringRenderer extends Contributor<MonitoringSpec> {
@@ -22,4 +24,17 @@ public interface MonitoringRenderer extends Contributor<MonitoringSpec> {
    */
   CompanionProgram program(
       CompanionPlan workload, MonitoringSpec monitoring, RenderContext context);
+
+  /**
+   * Returns files with which the brokers of a secured cluster report the first certificate that is
+   * due. They are stored beside the certificates, and replaced with them. This must be a pure
+   * function. By default there are none.
+   *
+   * @param owner the user or listener that has the certificate
+   * @param due the time from which it has to be renewed
+   * @return the texts by the names of the files, which begin with {@code metrics_}
+   */
+  default Map<String, String> certificateMetrics(String owner, Instant due) {
+    return Map.of();
+  }
 }

@@ -7,6 +7,7 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ final class Alerts {
       brokers(alerts);
       plan.workloads().forEach(workload -> keepers(workload, alerts));
       disks(alerts);
+      SecurityPlan.of(plan).ifPresent(security -> certificates(alerts));
     }
     if (plan.monitoring()
         .flatMap(monitoring -> monitoring.companion(CompanionPlan.Role.LAG_EXPORTER))
@@ -162,6 +164,20 @@ final class Alerts {
               "A broker stops when its disk is full. Reduce retention.bytes of the largest topics,"
                   + " or use larger volumes."));
     }
+  }
+
+  private void certificates(List<Alert> alerts) {
+    // A deployment in each week renews certificates before the alert fires.
+    alerts.add(
+        new Alert(
+            "KafkaCertificateDue",
+            "min by (owner) ("
+                + selector.of(JmxExporterRules.CERTIFICATE_DUE)
+                + ") < time() - "
+                + Duration.ofDays(7).toSeconds(),
+            "warning",
+            "the certificate of {{ $labels.owner }} has been due for a week",
+            "Deploy the cluster or renew its certificates, then restart the clients. verify() lists all that are due."));
   }
 
   private void lag(List<Alert> alerts) {

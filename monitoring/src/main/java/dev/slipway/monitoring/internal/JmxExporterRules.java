@@ -1,5 +1,6 @@
 package dev.slipway.monitoring.internal;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,12 +16,32 @@ import java.util.Map;
  *     exporter: configuration</a>
  */
 final class JmxExporterRules {
+  static final String CERTIFICATE_DUE = "slipway_certificate_renewal_timestamp_seconds";
+
   private JmxExporterRules() {}
 
   static String text() {
+    return text(new ArrayList<>(), new ArrayList<>());
+  }
+
+  /**
+   * Returns the configuration with a metric for the first certificate that is due. The exporter
+   * reads its file again when it changes. A rule needs an MBean, but may ignore its value.
+   */
+  static String withCertificate(String owner, Instant due) {
+    Map<String, Object> rule = new LinkedHashMap<>();
+    rule.put("pattern", "java.lang<type=ClassLoading><>LoadedClassCount");
+    rule.put("name", CERTIFICATE_DUE);
+    rule.put("type", "GAUGE");
+    rule.put("help", "the time from which the first certificate has to be renewed");
+    rule.put("value", Long.toString(due.getEpochSecond()));
+    rule.put("labels", Map.of("owner", owner));
+    return text(
+        new ArrayList<>(List.of("java.lang:type=ClassLoading")), new ArrayList<>(List.of(rule)));
+  }
+
+  private static String text(List<String> beans, List<Map<String, Object>> rules) {
     Map<String, Object> config = new LinkedHashMap<>();
-    List<String> beans = new ArrayList<>();
-    List<Map<String, Object>> rules = new ArrayList<>();
     for (KafkaMetric metric : KafkaMetric.values()) {
       beans.addAll(metric.beans());
       rules.add(rule(metric));

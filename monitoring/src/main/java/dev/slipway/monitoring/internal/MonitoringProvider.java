@@ -19,6 +19,7 @@ import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.kubernetes.spi.VariableExpansion;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,11 @@ public final class MonitoringProvider implements MonitoringRenderer {
       PrometheusOperatorObjects.render(context).forEach(objects::add);
     }
     return new Contribution(objects, nodes.workloads());
+  }
+
+  @Override
+  public Map<String, String> certificateMetrics(String owner, Instant due) {
+    return Map.of(NodeMetrics.RULES_WITH_CERTIFICATE, JmxExporterRules.withCertificate(owner, due));
   }
 
   private static HasMetadata dashboards(RenderContext context) {

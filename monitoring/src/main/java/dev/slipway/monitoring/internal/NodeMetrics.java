@@ -3,6 +3,7 @@ package dev.slipway.monitoring.internal;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.RenderContext;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
  * so that the official image can be used. ZooKeeper exposes metrics without an agent.
  */
 final class NodeMetrics {
+  /** The rules of the brokers of a secured cluster, which are stored with their certificates. */
+  static final String RULES_WITH_CERTIFICATE = "metrics_rules.yml";
+
   private static final String NAME = "jmx-exporter";
   private static final String FOLDER = "/opt/" + NAME;
   private static final String AGENT = "agent.jar";
@@ -53,12 +57,17 @@ final class NodeMetrics {
         Contribution.of(ofKafka.isEmpty() ? Stream.of() : Stream.of(agent()));
     for (WorkloadPlan workload : ofKafka) {
       PortPlan port = workload.port(MonitoringPlan.PORT).orElseThrow();
-      contribution = contribution.with(workload.role(), pods(port.number()));
+      String rules =
+          SecurityPlan.of(context.plan())
+              .filter(security -> workload.role() == NodeRole.BROKER)
+              .map(security -> security.folder() + "/" + RULES_WITH_CERTIFICATE)
+              .orElse(FOLDER + "/" + RULES);
+      contribution = contribution.with(workload.role(), pods(port.number(), rules));
     }
     return contribution;
   }
 
-  private WorkloadContribution pods(int port) {
+  private WorkloadContribution pods(int port, String rules) {
     return WorkloadContribution.builder()
         .volume(NAME, new Mount(new Mount.Source.OfConfigMap(name()), FOLDER))
         .serverOption(
@@ -67,9 +76,7 @@ final class NodeMetrics {
                 + "="
                 + port
                 + ":"
-                + FOLDER
-                + "/"
-                + RULES)
+                + rules)
         .build();
   }
 

@@ -132,6 +132,24 @@ class AlertRulesTest {
             + " servers or controllers have a quorum.");
   }
 
+  @Test
+  void raisesAlertWeekAfterCertificateWasDue() throws Exception {
+    ClusterPlan secured =
+        MonitoredClusters.plan(PRODUCTION.spec().toBuilder().security(security -> {}));
+    Alert alert =
+        new Alerts(secured)
+            .all().stream()
+                .filter(one -> one.name().equals("KafkaCertificateDue"))
+                .findFirst()
+                .orElseThrow();
+    Map<String, String> labels = Map.of("cluster", "kafka", "namespace", "production");
+    // The clock of the test begins at 0.
+    add(JmxExporterRules.CERTIFICATE_DUE, with(labels, "owner", "old"), "-700000+0x80");
+    add(JmxExporterRules.CERTIFICATE_DUE, with(labels, "owner", "recent"), "-500000+0x80");
+
+    test(List.of(), Map.of(), List.of(sample(alert.expression(), "{owner=\"old\"}", -700_000)));
+  }
+
   /** Tests old series on a volume that lack the label {@code namespace}. */
   @Test
   void raisesAlertDespiteSeriesWithoutNamespace() throws Exception {

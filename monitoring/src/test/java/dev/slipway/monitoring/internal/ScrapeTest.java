@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,7 +47,11 @@ class ScrapeTest {
     int metrics = freePort(19_000);
     Path settings = folder.resolve("server.properties");
     Files.writeString(settings, settings(client, controller));
-    Path rules = Files.writeString(folder.resolve("rules.yml"), JmxExporterRules.text());
+    Path rules =
+        Files.writeString(
+            folder.resolve("rules.yml"),
+            JmxExporterRules.withCertificate(
+                "user Jane@example.com", Instant.ofEpochSecond(1_000)));
     assertThat(
             java(
                     "kafka.tools.StorageTool",
@@ -82,6 +87,13 @@ class ScrapeTest {
           .anyMatch(line -> line.matches("kafka_server_brokertopicmetrics_bytesin_total [1-9].*"))
           .anyMatch(line -> line.startsWith("jvm_gc_collection_seconds_sum"))
           .hasSizeLessThan(1_500);
+      assertThat(lines)
+          .contains(JmxExporterRules.CERTIFICATE_DUE + "{owner=\"user Jane@example.com\",} 1000.0");
+
+      Files.writeString(
+          rules, JmxExporterRules.withCertificate("the nodes", Instant.ofEpochSecond(2_000)));
+      assertThat(scrape(metrics))
+          .contains(JmxExporterRules.CERTIFICATE_DUE + "{owner=\"the nodes\",} 2000.0");
     } finally {
       broker.destroyForcibly().waitFor();
     }

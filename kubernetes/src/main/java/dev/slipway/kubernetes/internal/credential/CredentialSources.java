@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.internal.credential.CipherSuites;
-import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
@@ -109,7 +108,7 @@ public final class CredentialSources {
   }
 
   private Map<String, String> tokenKeys() {
-    return plan.accepts(Authentication.SERVICE_ACCOUNT_TOKEN)
+    return plan.storesSigningKeys()
         ? Map.of(SecurityPlan.TOKEN_KEYS, new ServiceAccountTokens(client).keys())
         : Map.of();
   }

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +52,28 @@ public final class CredentialStore {
   private static final String PASSWORD = "password";
 
   private static final String JAAS = "sasl.jaas.config";
+  private static final String METRICS_PREFIX = "metrics_";
 
   private final KubernetesClient client;
   private final SecurityPlan plan;
   private final CredentialSecrets names;
 
+  private final Function<Credentials, Map<String, String>> metrics;
+
   public CredentialStore(KubernetesClient client, SecurityPlan plan) {
+    this(client, plan, credentials -> Map.of());
+  }
+
+  /**
+   * Creates a store that also writes.
+   *
+   * @param metrics returns the files with which brokers report the validity of certificates
+   */
+  public CredentialStore(
+      KubernetesClient client,
+      SecurityPlan plan,
+      Function<Credentials, Map<String, String>> metrics) {
+    this.metrics = metrics;
     this.client = client;
     this.plan = plan;
     this.names = new CredentialSecrets(plan);
@@ -200,7 +217,8 @@ public final class CredentialStore {
     return patch;
   }
 
-  private Map<String, Map<String, String>> contents(Credentials all) {
+  private Map<String, Map<String, String>> contents(Credentials credentials) {
+    Credentials all = credentials.with(metrics.apply(credentials));
     Map<String, Map<String, String>> contents = new LinkedHashMap<>();
     String node = MutualTls.NODES + Credentials.CERTIFICATE;
     contents.put(
@@ -216,7 +234,10 @@ public final class CredentialStore {
                 Stream.of(
                     node, SecurityPlan.NODE_CAS, SecurityPlan.ALL_CAS, SecurityPlan.TOKEN_KEYS),
                 all.files().keySet().stream()
-                    .filter(file -> file.startsWith(SecurityPlan.KEY_STORE_PREFIX)))));
+                    .filter(
+                        file ->
+                            file.startsWith(SecurityPlan.KEY_STORE_PREFIX)
+                                || file.startsWith(METRICS_PREFIX)))));
     if (!plan.cluster().servers().isEmpty()) {
       contents.put(
           names.ofNodes(NodeRole.ZOOKEEPER), select(all, Stream.of(node, SecurityPlan.NODE_CAS)));

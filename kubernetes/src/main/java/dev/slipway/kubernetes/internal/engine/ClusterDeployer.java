@@ -97,7 +97,7 @@ public final class ClusterDeployer {
       Difference drifted = difference.with(context.listeners().drift(difference));
       Changes changes =
           DeploymentSteps.changes(
-              SecurityUpdater.of(context.client(), stage.plan(), context.tracker())
+              SecurityUpdater.of(context.target(), stage.plan(), context.tracker())
                   .map(security -> security.compare(drifted, target))
                   .orElse(drifted)
                   .refusing(preconditions.refusedChanges(difference))

@@ -55,7 +55,7 @@ record ConvergenceCheck(DeployContext context, KubernetesAccess access, Differen
   }
 
   private Optional<SecurityUpdater> security() {
-    return SecurityUpdater.of(context.client(), access.plan(), context.tracker());
+    return SecurityUpdater.of(context.target(), access.plan(), context.tracker());
   }
 
   private boolean isSettled(ClusterPlan plan) {

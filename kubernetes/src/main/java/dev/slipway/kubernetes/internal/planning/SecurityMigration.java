@@ -68,6 +68,7 @@ public final class SecurityMigration {
             .caGeneration(deployed.caGeneration())
             .trustedCaGeneration(deployed.trustedCaGeneration());
     deployed.users().forEach(security::user);
+    deployed.signingKeys().ifPresent(security::signingKeys);
     Stream.concat(Stream.of("client"), wanted.listeners().stream().map(ListenerSpec::name))
         .map(deployed::listener)
         .forEach(security::listener);

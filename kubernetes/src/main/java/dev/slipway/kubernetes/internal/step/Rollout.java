@@ -123,7 +123,7 @@ public final class Rollout implements AutoCloseable {
   }
 
   Optional<SecurityUpdater> security() {
-    return SecurityUpdater.of(context.client(), plan(), context.tracker());
+    return SecurityUpdater.of(context.target(), plan(), context.tracker());
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.MonitoringPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -51,9 +54,11 @@ public final class SecurityUpdater {
   private final DeploymentAnnotations annotations;
   private final ProgressTracker tracker;
 
-  private SecurityUpdater(KubernetesClient client, SecurityPlan plan, ProgressTracker tracker) {
+  private SecurityUpdater(TargetContext target, SecurityPlan plan, ProgressTracker tracker) {
+    KubernetesClient client = target.client();
     this.plan = plan;
-    this.store = new CredentialStore(client, plan);
+    this.store =
+        new CredentialStore(client, plan, credentials -> metrics(target, plan, credentials));
     this.sources = new CredentialSources(client, plan);
     this.annotations = new DeploymentAnnotations(client, plan.cluster());
     this.tracker = tracker;
@@ -61,8 +66,20 @@ public final class SecurityUpdater {
 
   /** Returns the updater of a cluster; empty if it isn't secured. */
   public static Optional<SecurityUpdater> of(
-      KubernetesClient client, ClusterPlan cluster, ProgressTracker tracker) {
-    return SecurityPlan.of(cluster).map(plan -> new SecurityUpdater(client, plan, tracker));
+      TargetContext target, ClusterPlan cluster, ProgressTracker tracker) {
+    return SecurityPlan.of(cluster).map(plan -> new SecurityUpdater(target, plan, tracker));
+  }
+
+  private static Map<String, String> metrics(
+      TargetContext target, SecurityPlan plan, Credentials credentials) {
+    if (plan.cluster()
+        .workload(NodeRole.BROKER)
+        .flatMap(brokers -> brokers.port(MonitoringPlan.PORT))
+        .isEmpty()) {
+      return Map.of();
+    }
+    CertificateExpiry first = CertificateExpiry.of(plan, credentials).get(0);
+    return target.providers().monitoring().certificateMetrics(first.owner(), first.due());
   }
 
   /**

@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -13,6 +14,7 @@ import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;
+import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.Credentials;
@@ -24,6 +26,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,6 +51,38 @@ class CertificateRenewalTest {
   @Repeat
   void renewsThousandTimesWithoutRestartOrRecordLoss() throws Exception {
     renew(1_000);
+  }
+
+  @Test
+  void reportsUsersWhoseCertificatesAreDueOrExpired() throws Exception {
+    try (EmbeddedDeployment kafka =
+        cluster("expiring")
+            .kraft()
+            .kafka(1)
+            .secured(security -> security.user("billing", user -> user.produce("payments")))
+            .deployTo(EmbeddedTarget.create().readyWithin(Until.LIMIT))) {
+      Path file = kafka.folder().resolve("tls/billing.pem");
+      List<CertificateExpiry> billing =
+          CertificateExpiry.of(
+              SecurityPlan.of(kafka.plan()).orElseThrow(),
+              new Credentials(Map.of("billing.pem", Files.readString(file))));
+      VerificationReport now = kafka.verify(Until.LIMIT).orThrow();
+
+      VerificationReport due =
+          CertificateExpiry.addTo(now, billing, Instant.now().plus(Duration.ofDays(250)));
+      assertThat(now.notes()).noneMatch(note -> note.contains("due"));
+      assertThat(due.orThrow().notes())
+          .anyMatch(note -> note.startsWith("certificates are due: user billing until "));
+      assertThat(
+              CertificateExpiry.addTo(now, billing, Instant.now().plus(Duration.ofDays(366)))
+                  .passed())
+          .isFalse();
+
+      Files.writeString(file, "damaged");
+      assertThat(kafka.verify(Until.LIMIT).failures().toString()).contains("expired: user billing");
+      kafka.renewCertificates();
+      kafka.verify(Until.LIMIT).orThrow();
+    }
   }
 
   private static void renew(int renewals) throws Exception {

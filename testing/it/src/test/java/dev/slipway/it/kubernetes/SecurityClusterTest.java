@@ -12,6 +12,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Pem;
+import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.security.Credentials;
@@ -184,6 +185,9 @@ class SecurityClusterTest {
               "{\"metadata\":{\"annotations\":{\"test\":\"refresh\"}}}");
     }
     Until.met(() -> brokersThatAccept(checkout) == 0);
+    assertThat(kafka.verify(Until.LIMIT).failures())
+        .extracting(ProbeResult::probe)
+        .containsExactly("signing keys");
     assertThat(target.diff(SPEC).toString()).contains("jwks.json");
 
     target.deploy(SPEC).close();

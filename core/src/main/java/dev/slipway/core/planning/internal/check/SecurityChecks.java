@@ -162,6 +162,17 @@ public final class SecurityChecks {
 
   private void tokens() {
     if (!protocols.acceptTokens()) {
+      if (inputs.facts() instanceof KubernetesFacts && security.migrationStage() == 0) {
+        security
+            .signingKeys()
+            .ifPresent(
+                url ->
+                    invalid(
+                        "security.signingKeys",
+                        url,
+                        "none, since no listener accepts tokens",
+                        "add a user with serviceAccount(...), or leave it out"));
+      }
       return;
     }
     if (!protocols.supportsTokens()) {
@@ -172,6 +183,7 @@ public final class SecurityChecks {
           "upgrade Kafka, or use SCRAM_SHA_512");
     }
     if (inputs.facts() instanceof LoopbackFacts local
+        && protocols.signingKeys().isEmpty()
         && !URL_PATH.matcher(local.folder()).matches()) {
       invalid(
           "folder",

@@ -122,6 +122,12 @@ final class TextChecks {
               TextSyntax::isTopic,
               "letters, digits, dots, underscores and hyphens",
               "use a key that kubectl describe secret shows");
+      case URL ->
+          new Rule(
+              ProblemCode.TEXT_INVALID,
+              TextSyntax::isUrl,
+              "https://host/path without a query, or http://localhost:port/path",
+              "use the jwks_uri that the issuer publishes");
       // Other checks validate these, since they depend on other values or on the version of the
       // server.
       case CONNECT_STRING, SETTING_NAME, RESOURCE_NAME -> NONE;

@@ -28,7 +28,7 @@ final class UserChecks {
 
   /** The beginnings of the names of Slipway's own users, and of its files beside those of users. */
   private static final List<String> PREFIXES =
-      List.of(MutualTls.ADMIN + "_", "ca_", SecurityPlan.KEY_STORE_PREFIX);
+      List.of(MutualTls.ADMIN + "_", "ca_", "metrics_", SecurityPlan.KEY_STORE_PREFIX);
 
   /** The names that are no valid last part of a path in ZooKeeper. */
   private static final Pattern NO_ZNODE =

@@ -5,6 +5,7 @@ import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;
+import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
@@ -84,6 +85,16 @@ public record ListenerProtocols(PlanningContext inputs) {
     return Stream.concat(
             Stream.of(CLIENT), inputs.spec().listeners().stream().map(ListenerSpec::name))
         .toList();
+  }
+
+  /** Returns the URL of the issuer's keys; empty if brokers read them from a file. */
+  public Optional<String> signingKeys() {
+    return inputs
+        .security()
+        .flatMap(SecuritySpec::signingKeys)
+        .filter(
+            url ->
+                !(inputs.facts() instanceof LoopbackFacts) || url.startsWith("http://localhost"));
   }
 
   public boolean acceptTokens() {

@@ -51,6 +51,9 @@ public final class TextSyntax {
   private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
 
   private static final Pattern USER = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._@-]*");
+  private static final Pattern URL =
+      Pattern.compile(
+          "(https://[A-Za-z0-9.-]+|http://localhost)(:\\d{1,5})?(/[A-Za-z0-9._~/:%-]*)?");
   private static final Pattern FILE_PATH = Pattern.compile("[^\\s\\p{Z}\"'=]+");
   private static final Pattern TRUST_DOMAIN = Pattern.compile("[A-Za-z0-9._-]{1,255}");
   private static final Pattern PREFIX_LENGTH = Pattern.compile("\\d{1,3}");
@@ -183,6 +186,14 @@ public final class TextSyntax {
   /** Returns whether a path can be used for an agent in the options of a JVM. */
   public static boolean isFilePath(String path) {
     return FILE_PATH.matcher(path).matches();
+  }
+
+  /**
+   * Returns whether a URL protects its document from changes, and can be part of an option of a
+   * JVM.
+   */
+  public static boolean isUrl(String text) {
+    return URL.matcher(text).matches();
   }
 
   public static boolean isTrustDomain(String name) {

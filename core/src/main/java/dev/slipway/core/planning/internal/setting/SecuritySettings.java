@@ -125,10 +125,14 @@ public final class SecuritySettings {
     broker
         .topology(
             "sasl.oauthbearer.jwks.endpoint.url",
-            "file:"
-                + folder.replace('\\', '/').replaceFirst("^/?", "/")
-                + "/"
-                + SecurityPlan.TOKEN_KEYS,
+            new ListenerProtocols(inputs)
+                .signingKeys()
+                .orElseGet(
+                    () ->
+                        "file:"
+                            + folder.replace('\\', '/').replaceFirst("^/?", "/")
+                            + "/"
+                            + SecurityPlan.TOKEN_KEYS),
             TOKENS)
         .topology(
             "sasl.oauthbearer.jwt.validator.class",

@@ -1,0 +1,73 @@
+package dev.slipway.kubernetes.internal.credential;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.internal.credential.CertificateExpiry;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Checks that the stored certificates and signing keys of a cluster aren't out of date. */
+public record CredentialVerification(KubernetesClient client, SecurityPlan plan) {
+  /** Returns the report with the results of these checks. */
+  public VerificationReport addTo(VerificationReport report) {
+    List<ProbeResult> results = new ArrayList<>(report.results());
+    List<String> notes = new ArrayList<>(report.notes());
+    List<CertificateExpiry> certificates = List.of();
+    try {
+      Credentials stored = new CredentialStore(client, plan).read();
+      certificates = CertificateExpiry.of(plan, stored);
+      if (plan.storesSigningKeys()) {
+        results.add(signingKeys(stored));
+      }
+    } catch (KubernetesClientException | ApplyException e) {
+      notes.add(
+          "not all stored credentials are checked: "
+              + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+    }
+    return CertificateExpiry.addTo(
+        new VerificationReport(report.cluster(), results, notes, report.duration()),
+        certificates,
+        Instant.now());
+  }
+
+  private ProbeResult signingKeys(Credentials stored) {
+    TimeLimit time = TimeLimit.in(Duration.ZERO);
+    Set<JsonNode> current = keys(new ServiceAccountTokens(client).keys());
+    Set<JsonNode> ofBrokers = keys(stored.find(SecurityPlan.TOKEN_KEYS).orElse("{}"));
+    return current.equals(ofBrokers)
+        ? ProbeResult.passed("signing keys", "kafka", time.elapsed(), "those of the API server")
+        : ProbeResult.failed(
+            "signing keys",
+            "kafka",
+            time.elapsed(),
+            ids(ofBrokers),
+            ids(current) + ", which the API server has",
+            "it has replaced a key: deploy again, or use signingKeys(url) in secured(...)");
+  }
+
+  private Set<JsonNode> keys(String keySet) {
+    Set<JsonNode> keys = new HashSet<>();
+    client
+        .getKubernetesSerialization()
+        .unmarshal(keySet, JsonNode.class)
+        .path("keys")
+        .forEach(keys::add);
+    return keys;
+  }
+
+  private static String ids(Set<JsonNode> keys) {
+    return keys.stream().map(key -> key.path("kid").asText()).sorted().toList().toString();
+  }
+}
