@@ -46,6 +46,7 @@ final class ClusterLauncher {
   private final StartupTimings phases = new StartupTimings();
   private final ProcessDeadline limit;
   private final Optional<Consumer<MetadataStores>> beforeBrokers;
+  private boolean startsBrokers = true;
 
   ClusterLauncher(ClusterSpec spec, EmbeddedOptions options) {
     this(spec, options, Optional.empty());
@@ -58,6 +59,12 @@ final class ClusterLauncher {
     this.spec = spec;
     this.options = options;
     this.limit = ProcessDeadline.of("start", options.limit());
+  }
+
+  /** Starts only the ZooKeeper servers and the controllers. */
+  EmbeddedDeployment runWithoutBrokers() {
+    startsBrokers = false;
+    return run().deployment();
   }
 
   LaunchResult run() {
@@ -183,11 +190,19 @@ final class ClusterLauncher {
         new NodeStarter(plan, zookeeper, failures, limit).run();
         beforeBrokers.get().accept(deployment.metadata(limit.left()));
       }
+      if (!startsBrokers) {
+        Map<String, EmbeddedNode> quorums = new LinkedHashMap<>(nodes);
+        quorums.values().removeIf(node -> node.role() == NodeRole.BROKER);
+        new NodeStarter(plan, quorums, failures, limit).run();
+        return new LaunchResult(deployment, runtime, chosen);
+      }
       NodeStarter start = new NodeStarter(plan, nodes, failures, limit);
       phases.timed("start nodes", start::run);
       if (spec.migration().isPresent()) {
         // Brokers refuse changes while the metadata is copied.
-        phases.timed("migrate", () -> deployment.metadata(limit.left()).awaitPhase());
+        phases.timed(
+            "migrate",
+            () -> deployment.metadata(limit.left(), options.discardsDifferences()).awaitPhase());
       }
       if (!folder.isTemporary()) {
         writing(files, () -> files.takenUp(spec));

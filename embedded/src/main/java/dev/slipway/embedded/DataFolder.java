@@ -129,6 +129,19 @@ final class DataFolder {
     }
   }
 
+  /** Copies the folders of the controllers into a new folder, and returns it. */
+  Path keepControllers(String cluster) throws IOException {
+    Path kept = Files.createTempDirectory(root, "controllers-before-rollback-");
+    for (Path controller : controllers(cluster)) {
+      try (Stream<Path> files = Files.walk(controller)) {
+        for (Path file : files.toList()) {
+          Files.copy(file, kept.resolve(root.relativize(file)));
+        }
+      }
+    }
+    return kept;
+  }
+
   /** Deletes the data of the controllers, and the brokers' copies of their log. */
   private void deleteKraftData(ClusterPlan plan) throws IOException {
     for (Path controller : controllers(plan.name())) {

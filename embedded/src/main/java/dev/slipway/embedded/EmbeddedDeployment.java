@@ -288,7 +288,11 @@ public final class EmbeddedDeployment implements Deployment {
 
   /** Returns the metadata in ZooKeeper and in the controllers. */
   MetadataStores metadata(Duration limit) {
-    return new MetadataStores(plan(), new Loopback(), TimeLimit.in(limit));
+    return metadata(limit, false);
+  }
+
+  MetadataStores metadata(Duration limit, boolean discardsDifferences) {
+    return new MetadataStores(plan(), new Loopback(), TimeLimit.in(limit), discardsDifferences);
   }
 
   private synchronized Verifier verifier() {

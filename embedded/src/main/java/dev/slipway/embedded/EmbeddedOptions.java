@@ -24,7 +24,8 @@ record EmbeddedOptions(
     ClassDataArchiveMode archive,
     Optional<DataSize> directMemory,
     Optional<Duration> reuse,
-    boolean holdsBeforeFinalizing) {
+    boolean holdsBeforeFinalizing,
+    boolean discardsDifferences) {
   private static final Duration READY_LIMIT = Duration.ofMinutes(2);
 
   EmbeddedOptions {
@@ -48,6 +49,7 @@ record EmbeddedOptions(
         archive,
         Optional.empty(),
         Optional.empty(),
+        false,
         false);
   }
 
@@ -64,7 +66,8 @@ record EmbeddedOptions(
         draft.archive,
         draft.directMemory,
         draft.reuse,
-        draft.holdsBeforeFinalizing);
+        draft.holdsBeforeFinalizing,
+        draft.discardsDifferences);
   }
 
   /** A mutable copy of the options. */
@@ -78,6 +81,7 @@ record EmbeddedOptions(
     Optional<DataSize> directMemory;
     Optional<Duration> reuse;
     boolean holdsBeforeFinalizing;
+    boolean discardsDifferences;
 
     private Draft(EmbeddedOptions options) {
       this.processPerNode = options.processPerNode;
@@ -89,6 +93,7 @@ record EmbeddedOptions(
       this.directMemory = options.directMemory;
       this.reuse = options.reuse;
       this.holdsBeforeFinalizing = options.holdsBeforeFinalizing;
+      this.discardsDifferences = options.discardsDifferences;
     }
   }
 }

@@ -226,6 +226,18 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   /**
+   * Lets a migration to KRaft, or its rollback, go on although ZooKeeper and the controllers have
+   * different metadata. A migration gives up what only ZooKeeper has. A rollback gives up what
+   * can't be copied to ZooKeeper, or everything that ZooKeeper lacks if the controllers can't be
+   * read. The data folder keeps a copy of the controllers' data then. If unspecified, the
+   * deployment fails and names the differences.
+   */
+  @CheckReturnValue
+  public EmbeddedTarget discardMetadataDifferences() {
+    return with(draft -> draft.discardsDifferences = true);
+  }
+
+  /**
    * Migrates a copy of the metadata in the {@linkplain #dataIn data folder} to KRaft. The cluster
    * is started once to read it.
    *

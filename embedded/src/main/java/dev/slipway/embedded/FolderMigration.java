@@ -8,6 +8,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.DiskSpace;
@@ -18,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,10 @@ import org.slf4j.LoggerFactory;
  */
 record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFolder files) {
   private static final Logger LOG = LoggerFactory.getLogger(FolderMigration.class);
+
+  /** The phases in which the controllers may have changes that ZooKeeper lacks. */
+  private static final Set<Phase> WITH_COPY =
+      Set.of(Phase.DUAL_WRITE, Phase.KRAFT_BROKERS, Phase.BROKER_ROLLBACK);
 
   /** Returns the migration that a deployment needs; empty if it needs none. */
   static Optional<FolderMigration> of(ClusterSpec spec, EmbeddedOptions options) {
@@ -63,7 +69,14 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
     } else {
       require(specProblems());
     }
-    List<ClusterSpec> stages = migration.stages();
+    List<ClusterSpec> stages = new ArrayList<>(migration.stages());
+    // All brokers restart at once, so none needs the controllers on its way back to ZooKeeper.
+    stages.removeIf(
+        stage -> MigrationSpec.phaseOf(stage).equals(Optional.of(Phase.BROKER_ROLLBACK)));
+    if (MigrationSpec.phaseOf(migration.deployed()).filter(WITH_COPY::contains).isPresent()
+        && migration.rollsBack()) {
+      copyToZooKeeper();
+    }
     for (ClusterSpec stage : stages.subList(0, stages.size() - 1)) {
       try (EmbeddedDeployment cluster = launch(stage)) {
         LOG.info(
@@ -76,6 +89,41 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
       }
     }
     return launch(stages.get(stages.size() - 1));
+  }
+
+  /**
+   * Completes the metadata in ZooKeeper. If it has differed, the data of the controllers is kept.
+   */
+  private void copyToZooKeeper() {
+    Optional<String> differences;
+    try (EmbeddedDeployment quorums =
+        new ClusterLauncher(migration.deployed(), options).runWithoutBrokers()) {
+      differences =
+          quorums.metadata(options.limit(), options.discardsDifferences()).copyToZooKeeper();
+    } catch (NotReadyException e) {
+      if (!options.discardsDifferences() || Thread.currentThread().isInterrupted()) {
+        throw e.failures().isEmpty()
+            ? e
+            : new NotReadyException(
+                "Cluster '"
+                    + migration.deployed().name()
+                    + "': the metadata can't be compared for the rollback; discardMetadataDifferences() of the target goes on with that of ZooKeeper",
+                e.failures(),
+                e);
+      }
+      differences = Optional.of("\n  - " + e.getMessage());
+    }
+    if (differences.isPresent()) {
+      try {
+        LOG.warn(
+            "The metadata of {} differed in ZooKeeper. The data of its controllers is kept in {}{}",
+            migration.deployed().name(),
+            files.keepControllers(migration.deployed().name()),
+            differences.get());
+      } catch (IOException e) {
+        throw failure(files, e);
+      }
+    }
   }
 
   Rehearsal rehearse() {

@@ -156,6 +156,18 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   }
 
   /**
+   * Lets a migration to KRaft, or its rollback, go on although ZooKeeper and the controllers have
+   * different metadata. A migration gives up what only ZooKeeper has. A rollback gives up what
+   * can't be copied to ZooKeeper, or everything that ZooKeeper lacks if the controllers can't be
+   * read. The volumes of the controllers stay then. If they don't write to ZooKeeper, all brokers
+   * restart at once. If unspecified, the deployment fails and names the differences.
+   */
+  @CheckReturnValue
+  public KubernetesTarget discardMetadataDifferences() {
+    return new KubernetesTarget(options.by(options.transition().discardingDifferences()));
+  }
+
+  /**
    * Sets a replication throttle: how much each broker sends, and how much it receives, per second
    * while partitions move. They move when brokers are removed, when topics get more replicas, and
    * by {@link KubernetesDeployment#rebalance()}. The throttle must exceed the rate at which

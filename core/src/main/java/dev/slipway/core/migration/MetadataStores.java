@@ -2,30 +2,26 @@ package dev.slipway.core.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.migration.KraftMetadata.State;
+import dev.slipway.core.migration.StoreComparison.Difference;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ControllerPlan;
-import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.ControllerLook;
-import dev.slipway.core.probe.MetadataLogClient;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.ZooKeeperClient;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -36,23 +32,23 @@ import org.apiguardian.api.API;
  * @param plan the plan of the cluster
  * @param access the access to its nodes
  * @param limit the time limit for all calls together
+ * @param discardsDifferences whether a migration or its rollback goes on although the stores differ
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
+public record MetadataStores(
+    ClusterPlan plan, Access access, TimeLimit limit, boolean discardsDifferences) {
   private static final Duration INTERVAL = Duration.ofMillis(250);
-  private static final Duration RESPONSE = Duration.ofSeconds(5);
-  private static final int MOST_LINES = 20;
+  private static final String OPTION = "discardMetadataDifferences() of the target";
+
+  /** Creates an instance that discards nothing. */
+  public MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
+    this(plan, access, limit, false);
+  }
 
   /** Reads Kafka's znodes. */
   public ZooKeeperMetadata zookeeper() {
-    return retrying("ZooKeeper can't be read", this::readZooKeeper);
-  }
-
-  private ZooKeeperMetadata readZooKeeper() throws IOException {
-    try (ZooKeeperClient client = connect()) {
-      return new ZooKeeperMetadata(client.readTrees(ZooKeeperMetadata.ROOTS));
-    }
+    return retrying("ZooKeeper can't be read", reader()::readZooKeeper);
   }
 
   /** Writes znodes into a ZooKeeper that no broker has used yet. */
@@ -60,7 +56,7 @@ public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
     retrying(
         "ZooKeeper can't be written",
         () -> {
-          try (ZooKeeperClient client = connect()) {
+          try (ZooKeeperClient client = reader().connect()) {
             SortedMap<String, String> missing = new TreeMap<>(metadata.znodes());
             missing.keySet().removeAll(client.readTrees(ZooKeeperMetadata.ROOTS).keySet());
             client.create(missing);
@@ -78,7 +74,7 @@ public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
     retrying(
         "ZooKeeper can't be reset for the rollback",
         () -> {
-          try (ZooKeeperClient client = connect()) {
+          try (ZooKeeperClient client = reader().connect()) {
             ZooKeeperMetadata state =
                 new ZooKeeperMetadata(
                     client.readTrees(
@@ -114,124 +110,182 @@ public record MetadataStores(ClusterPlan plan, Access access, TimeLimit limit) {
         () ->
             switch (phase) {
               case CONTROLLERS -> {
-                readKraft(State.PRE_MIGRATION);
-                yield readZooKeeper().inventory();
+                reader().readKraft(State.PRE_MIGRATION);
+                yield reader().readZooKeeper().inventory();
               }
-              case DUAL_WRITE, KRAFT_BROKERS -> compare();
-              case BROKER_ROLLBACK -> readCurrentZooKeeper().inventory();
-              case FINALIZATION -> readKraft(State.POST_MIGRATION);
-              case CONTROLLER_REMOVAL -> readZooKeeper().inventory();
+              case DUAL_WRITE, KRAFT_BROKERS -> requireCopied();
+              case FINALIZATION -> reader().readKraft(State.POST_MIGRATION);
+              case BROKER_ROLLBACK, CONTROLLER_REMOVAL -> reader().readZooKeeper().inventory();
             });
   }
 
-  /**
-   * Compares ZooKeeper with the controllers before and after it was read. Entries that clients have
-   * changed meanwhile match one of the two.
-   */
-  private MetadataInventory compare() throws IOException {
-    MetadataInventory before = readKraft(State.MIGRATION);
-    ZooKeeperMetadata znodes = readCurrentZooKeeper();
-    if (plan.usesKraft(NodeRole.BROKER) && !znodes.underReplicated().isEmpty()) {
+  /** Checks that the controllers have everything of ZooKeeper, and write to it if they can. */
+  private MetadataInventory requireCopied() throws IOException {
+    StoreComparison stores = reader().compare(plan.usesKraft(NodeRole.BROKER));
+    StoreReader.require(stores.kraft(), State.MIGRATION);
+    if (plan.usesKraft(NodeRole.BROKER) && !stores.kraft().underReplicated().isEmpty()) {
       throw new IOException(
-          "partitions are under-replicated: "
-              + znodes.underReplicated().stream().limit(MOST_LINES).toList());
+          "partitions are under-replicated:"
+              + StoreComparison.lines(stores.kraft().underReplicated()));
     }
-    MetadataInventory zookeeper = znodes.inventory();
-    MetadataInventory after = readKraft(State.MIGRATION);
-    List<String> differences =
-        zookeeper.differences(after).stream()
-            .filter(Set.copyOf(zookeeper.differences(before))::contains)
-            .limit(MOST_LINES)
+    // A controller that restarts stops at an ACL that ZooKeeper can't store. KRaft loses nothing by
+    // that.
+    boolean lags = stores.lags() && stores.differences(one -> one.entry().isUnstorable()).isEmpty();
+    List<Difference> missing = stores.differences(Difference::isOnlyInZooKeeper);
+    if (!discardsDifferences && (lags || !missing.isEmpty())) {
+      throw new IOException(
+          (lags
+                  ? "ZooKeeper lacks changes of the controllers"
+                      + StoreComparison.lines(stores.differences())
+                  : "KRaft lacks metadata of ZooKeeper" + StoreComparison.lines(missing))
+              + "\n  Create what is missing with an admin client, or go on with the metadata of KRaft by "
+              + OPTION
+              + ".");
+    }
+    return MetadataEntry.inventory(stores.kraft().values().keySet());
+  }
+
+  /** Waits until ZooKeeper has the same metadata as the controllers. */
+  public void awaitDualWrite() {
+    retrying(
+        "the controllers can't be removed yet",
+        () ->
+            requireNone(compareForRollback().map(StoreComparison::differences).orElse(List.of())));
+  }
+
+  /**
+   * Checks that the controllers write their changes to ZooKeeper, without which they don't serve
+   * brokers that use it, and that a rollback would lose nothing.
+   */
+  public void awaitRollback() {
+    retrying(
+        "the rollback can't begin",
+        () -> {
+          Optional<StoreComparison> stores = compareForRollback();
+          if (stores.isPresent() && !discardsDifferences) {
+            requireNone(stores.get().differences(one -> !one.canBeCopied()));
+          }
+          if (stores.isPresent() && stores.get().lags()) {
+            throw new IOException(
+                "the controllers don't write to ZooKeeper"
+                    + StoreComparison.lines(stores.get().differences())
+                    + "\n  Restart the leading controller, or roll back with a restart of all brokers at once by "
+                    + OPTION
+                    + ".");
+          }
+          return true;
+        });
+  }
+
+  /**
+   * Copies to ZooKeeper what it lacks of the controllers' metadata, so that they can be removed.
+   *
+   * @return what differed, as lines that each begin with a line break; empty if the stores were
+   *     equal
+   */
+  public Optional<String> copyToZooKeeper() {
+    Set<String> report = new LinkedHashSet<>();
+    Set<Difference> before = new HashSet<>();
+    try {
+      retrying(
+          "the controllers can't be removed yet",
+          () -> {
+            Optional<StoreComparison> stores = compareForRollback();
+            if (stores.isPresent()) {
+              copy(stores.get(), before, report);
+            }
+            return true;
+          });
+    } catch (NotReadyException e) {
+      if (!discardsDifferences || Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      report.add(
+          "discarded: all that ZooKeeper lacks, since "
+              + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+    }
+    return report.isEmpty()
+        ? Optional.empty()
+        : Optional.of(StoreComparison.lines(List.copyOf(report)));
+  }
+
+  /**
+   * Copies the differences that the comparison before has had, too. A controller may still write
+   * the others. Throws until nothing is left to copy.
+   */
+  private void copy(StoreComparison stores, Set<Difference> before, Set<String> report)
+      throws IOException {
+    List<Difference> lost = stores.differences(one -> !one.canBeCopied());
+    if (!discardsDifferences) {
+      requireNone(lost);
+    }
+    List<Difference> open = stores.differences(Difference::canBeCopied);
+    if (open.isEmpty()) {
+      lost.forEach(one -> report.add("as in ZooKeeper: " + one));
+      return;
+    }
+    // A topic is written with its partitions, since brokers refuse one without.
+    Set<String> changing =
+        open.stream()
+            .filter(one -> !before.contains(one))
+            .flatMap(one -> one.entry().topic().stream())
+            .collect(Collectors.toSet());
+    List<Difference> lasting =
+        open.stream()
+            .filter(before::contains)
+            .filter(one -> one.entry().topic().filter(changing::contains).isEmpty())
             .toList();
+    before.clear();
+    before.addAll(open);
+    ZnodeChanges changes = new ZnodeChanges(stores.zookeeper());
+    for (Difference one : lasting) {
+      changes.put(one.entry(), one.inKraft());
+      report.add("copied: " + one);
+    }
+    try (ZooKeeperClient client = reader().connect()) {
+      changes.write(client);
+    }
+    throw new IOException("the stores still differ" + StoreComparison.lines(open));
+  }
+
+  private static boolean requireNone(List<Difference> differences) throws IOException {
     if (!differences.isEmpty()) {
       throw new IOException(
-          "KRaft has "
-              + after
-              + " (expected: as in ZooKeeper, "
-              + zookeeper
-              + ")\n  - "
-              + String.join("\n  - ", differences)
-              + "\n  A restart of the leading controller overwrites ZooKeeper with the metadata of KRaft.");
+          "the stores differ"
+              + StoreComparison.lines(differences)
+              + "\n  Delete or create these with an admin client, or go on with the metadata of ZooKeeper by "
+              + OPTION
+              + ".");
     }
-    return after;
+    return true;
   }
 
-  /**
-   * Waits until ZooKeeper has all changes of the controllers, so that a rollback loses none.
-   * Controllers without a leader aren't awaited.
-   */
-  public void awaitDualWrite() {
-    retrying("the controllers can't be removed yet", this::readCurrentZooKeeper);
-  }
-
-  private ZooKeeperMetadata readCurrentZooKeeper() throws IOException {
-    ControllerLook status = quorum();
-    KraftMetadata kraft = new KraftMetadata();
-    long committed = status.leader().isPresent() ? read(status, kraft) : -1;
-    TimeLimit delay = TimeLimit.in(RESPONSE);
-    try (ZooKeeperClient client = connect()) {
-      while (kraft.state() == State.MIGRATION
-          && new ZooKeeperMetadata(client.readTrees(List.of(ZooKeeperMetadata.MIGRATION)))
-                  .kraftOffset()
-              < committed) {
-        if (!delay.sleep(INTERVAL)) {
-          throw new IOException(
-              "ZooKeeper lacks the controllers' changes up to offset " + committed);
-        }
+  /** Compares the stores; empty if the controllers haven't taken over from ZooKeeper. */
+  private Optional<StoreComparison> compareForRollback() throws IOException {
+    try (ZooKeeperClient client = reader().connect()) {
+      ZooKeeperMetadata state =
+          new ZooKeeperMetadata(
+              client.readTrees(List.of(ZooKeeperMetadata.CONTROLLER, ZooKeeperMetadata.MIGRATION)));
+      if (!state.hasKraftController() && state.kraftOffset() < 0) {
+        return Optional.empty();
       }
-      return new ZooKeeperMetadata(client.readTrees(ZooKeeperMetadata.ROOTS));
     }
-  }
-
-  private ControllerLook quorum() {
-    return ControllerLook.at(plan.voters(), access::controller, security(), RESPONSE);
-  }
-
-  private long read(ControllerLook status, KraftMetadata metadata) throws IOException {
-    VoterPlan leader = plan.voters().get(status.leader().orElseThrow() - ControllerPlan.FIRST_ID);
-    return MetadataLogClient.read(access.controller(leader).orElseThrow(), security(), metadata);
-  }
-
-  private MetadataInventory readKraft(State expected) throws IOException {
-    ControllerLook status = quorum();
-    Optional<String> incomplete = status.whyNotWhole();
-    if (incomplete.isPresent()) {
-      throw new IOException(incomplete.get());
-    }
-    KraftMetadata metadata = new KraftMetadata();
-    read(status, metadata);
-    if (metadata.state() != expected) {
+    try {
+      return Optional.of(reader().compare(false))
+          .filter(stores -> stores.kraft().state() == State.MIGRATION);
+    } catch (IOException e) {
       throw new IOException(
-          "the controllers are in state " + metadata.state() + " (expected: " + expected + ")");
+          "the stores can't be compared: "
+              + e.getMessage()
+              + "\n  Start the controllers, or go on with the metadata of ZooKeeper by "
+              + OPTION
+              + ".",
+          e);
     }
-    return metadata.inventory();
   }
 
-  private ListenerSecurity security() {
-    return access
-        .secured()
-        .map(secured -> secured.as(ListenerSecurity.MutualTls.ADMIN, plan.interBrokerListener()))
-        .orElseGet(plan.interBrokerListener()::security);
-  }
-
-  private ZooKeeperClient connect() throws IOException {
-    String chroot = plan.quorum().zookeeperConnect().orElseThrow().replaceFirst("^[^/]*", "");
-    List<Attempt<Endpoint>> servers = new ArrayList<>();
-    plan.servers().forEach(server -> servers.add(() -> access.server(server.id()).orElseThrow()));
-    plan.quorum()
-        .find(QuorumPlan.Existing.class)
-        .ifPresent(
-            existing ->
-                existing.servers().forEach(server -> servers.add(() -> access.existing(server))));
-    List<IOException> failures = new ArrayList<>();
-    for (Attempt<Endpoint> server : servers) {
-      try {
-        return ZooKeeperClient.open(server.get(), security(), chroot);
-      } catch (IOException e) {
-        failures.add(e);
-      }
-    }
-    throw new IOException("no ZooKeeper server responds: " + failures);
+  private StoreReader reader() {
+    return new StoreReader(plan, access);
   }
 
   private <T> T retrying(String failure, Attempt<T> attempt) {

@@ -10,14 +10,10 @@ import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.problem.Problem;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -46,6 +42,8 @@ public final class ZooKeeperMetadata {
   static final String TOPIC = "/brokers/topics/([^/]+)";
 
   private static final String CONFIG = "/config/((topics|brokers|users|clients|ips)/(.+))";
+  static final List<String> ACL_FIELDS =
+      List.of("principal", "host", "operation", "permissionType");
   private static final String SCRAM = "SCRAM-";
   private static final ObjectReader JSON = new ObjectMapper().reader();
 
@@ -93,22 +91,6 @@ public final class ZooKeeperMetadata {
     return json(MIGRATION).path("kraft_metadata_offset").asLong(-1);
   }
 
-  List<String> underReplicated() {
-    List<String> partitions = new ArrayList<>();
-    forEach(
-        TOPIC,
-        (path, topic) ->
-            topic.path("partitions").properties().stream()
-                .filter(
-                    replicas ->
-                        json(path.group() + "/partitions/" + replicas.getKey() + "/state")
-                                .path("isr")
-                                .size()
-                            < replicas.getValue().size())
-                .forEach(replicas -> partitions.add(path.group(1) + "-" + replicas.getKey())));
-    return partitions;
-  }
-
   /** Returns the reasons why a migration of this metadata would hang or lose data. */
   public List<Problem> problems(int brokers) {
     return new ZnodeChecks(this, brokers).run();
@@ -116,68 +98,93 @@ public final class ZooKeeperMetadata {
 
   /** Returns the names of topics, partitions, settings, ACLs, users and quotas. */
   public MetadataInventory inventory() {
-    Map<Kind, Set<String>> entries = new EnumMap<>(Kind.class);
-    BiConsumer<Kind, String> add =
-        (kind, entry) -> entries.computeIfAbsent(kind, none -> new HashSet<>()).add(entry);
-    forEach(
-        TOPIC,
-        (path, topic) -> {
-          add.accept(Kind.TOPICS, path.group(1));
-          topic
-              .path("partitions")
-              .fieldNames()
-              .forEachRemaining(
-                  number -> add.accept(Kind.PARTITIONS, path.group(1) + " " + number));
-        });
+    return MetadataEntry.inventory(values().keySet());
+  }
+
+  /** Returns all entries with their values. */
+  Map<MetadataEntry, String> values() {
+    Map<MetadataEntry, String> values = new HashMap<>();
+    forEach(TOPIC, (path, topic) -> addTopic(path.group(1), topic, values));
     forEach(
         CONFIG,
         (path, entity) -> {
-          if (!path.group(2).equals("topics") || has("/brokers/topics/" + path.group(3))) {
-            entity
-                .path("config")
-                .fieldNames()
-                .forEachRemaining(
-                    key ->
-                        add.accept(
-                            kind(path.group(2), key),
-                            URLDecoder.decode(path.group(1), StandardCharsets.UTF_8) + " " + key));
+          if (!path.group(2).equals("topics") || has(MetadataEntry.TOPICS + path.group(3))) {
+            for (Map.Entry<String, JsonNode> setting : entity.path("config").properties()) {
+              MetadataEntry entry = MetadataEntry.config(path.group(1), setting.getKey());
+              values.put(entry, value(entry, setting.getValue()));
+            }
           }
         });
     forEach(
-        "/kafka-acl(-extended/prefixed)?/([^/]+)/(.+)",
+        MetadataEntry.ACLS,
         (path, resource) ->
             resource
                 .path("acls")
                 .forEach(
                     acl ->
-                        add.accept(
-                            Kind.ACLS,
-                            String.join(
-                                " ",
-                                path.group(2),
-                                path.group(3),
-                                path.group(1) == null ? "literal" : "prefixed",
-                                acl.path("principal").asText(),
-                                acl.path("host").asText(),
-                                acl.path("operation").asText(),
-                                acl.path("permissionType").asText()))));
-    return new MetadataInventory(entries);
+                        values.put(
+                            new MetadataEntry(MetadataEntry.Type.ACL, path.group(), fieldsOf(acl)),
+                            MetadataEntry.PRESENT)));
+    return values;
   }
 
-  private static Kind kind(String entities, String key) {
-    if (entities.equals("topics") || entities.equals("brokers")) {
-      return Kind.SETTINGS;
+  static List<String> fieldsOf(JsonNode acl) {
+    return ACL_FIELDS.stream().map(field -> acl.path(field).asText()).toList();
+  }
+
+  private void addTopic(String name, JsonNode topic, Map<MetadataEntry, String> values) {
+    values.put(MetadataEntry.topic(name), topic.path("topic_id").asText());
+    for (Map.Entry<String, JsonNode> partition : topic.path("partitions").properties()) {
+      String number = partition.getKey();
+      values.put(
+          MetadataEntry.partition(MetadataEntry.Type.REPLICAS, name, number),
+          MetadataEntry.replicas(
+              brokers(partition.getValue()),
+              brokers(topic.path("adding_replicas").path(number)),
+              brokers(topic.path("removing_replicas").path(number))));
+      JsonNode state = json(MetadataEntry.TOPICS + name + "/partitions/" + number + "/state");
+      if (state.has("leader")) {
+        values.put(
+            MetadataEntry.partition(MetadataEntry.Type.PARTITION_STATE, name, number),
+            MetadataEntry.state(
+                state.path("leader").asInt(),
+                state.path("leader_epoch").asInt(),
+                brokers(state.path("isr"))));
+      }
     }
-    return key.startsWith(SCRAM) ? Kind.USERS : Kind.QUOTAS;
+  }
+
+  private static List<Integer> brokers(JsonNode list) {
+    List<Integer> brokers = new ArrayList<>();
+    list.forEach(broker -> brokers.add(broker.asInt()));
+    return brokers;
+  }
+
+  private static String value(MetadataEntry entry, JsonNode value) {
+    if (entry.isEncrypted()) {
+      return MetadataEntry.PRESENT;
+    }
+    return entry.kind().orElseThrow() == Kind.QUOTAS
+        ? MetadataEntry.quota(value.asDouble())
+        : value.asText();
   }
 
   /**
-   * Returns a copy for other servers. It has no registrations of brokers, no secrets, and no
-   * settings that load plug-ins.
+   * Returns a copy for other servers. It has no registrations of brokers, no topics that are being
+   * deleted, no secrets, and no settings that load plug-ins.
    */
   @CheckReturnValue
   public ZooKeeperMetadata forRehearsal() {
     SortedMap<String, String> copy = new TreeMap<>(znodes);
+    forEach(
+        "/admin/delete_topics/([^/]+)",
+        (path, marker) -> {
+          for (String znode : List.of(path.group(), MetadataEntry.TOPICS + path.group(1))) {
+            copy.remove(znode);
+            // The digit follows the slash in the order of texts.
+            copy.subMap(znode + "/", znode + "0").clear();
+          }
+        });
     copy.keySet()
         .removeIf(
             path ->

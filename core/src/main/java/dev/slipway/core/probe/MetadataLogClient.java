@@ -3,6 +3,7 @@ package dev.slipway.core.probe;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.apiguardian.api.API;
  * @hidden
  */
 @API(status = API.Status.INTERNAL)
-public final class MetadataLogClient {
+public final class MetadataLogClient implements Closeable {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
   private static final int FETCH = 1;
   private static final int FETCH_WITH_TOPIC_IDS = 13;
@@ -55,17 +56,32 @@ public final class MetadataLogClient {
    */
   public static long read(Endpoint leader, ListenerSecurity security, RecordReader reader)
       throws IOException {
-    try (KafkaProtocolClient client = KafkaProtocolClient.open(leader, security, RESPONSE)) {
-      MetadataLogClient log = new MetadataLogClient(client, reader);
-      long committed = log.fetch();
-      if (committed <= 0) {
-        throw new IOException("the leader has committed no metadata yet");
-      }
-      while (log.offset < committed) {
-        log.fetch();
-      }
-      return committed - 1;
+    try (MetadataLogClient log = open(leader, security, reader)) {
+      return log.catchUp();
     }
+  }
+
+  /** Connects to the leader. Nothing is read yet. */
+  public static MetadataLogClient open(
+      Endpoint leader, ListenerSecurity security, RecordReader reader) throws IOException {
+    return new MetadataLogClient(KafkaProtocolClient.open(leader, security, RESPONSE), reader);
+  }
+
+  @Override
+  public void close() throws IOException {
+    client.close();
+  }
+
+  /** Continues to read, like {@link #read}. */
+  public long catchUp() throws IOException {
+    long committed = fetch();
+    if (committed <= 0) {
+      throw new IOException("the leader has committed no metadata yet");
+    }
+    while (offset < committed) {
+      fetch();
+    }
+    return committed - 1;
   }
 
   /** Reads the next records, and returns the high watermark. */

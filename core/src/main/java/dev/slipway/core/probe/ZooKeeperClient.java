@@ -102,7 +102,11 @@ public final class ZooKeeperClient implements Closeable {
       request(GET_DATA, level, noWatch)
           .forEach((path, response) -> znodes.put(path, text(response)));
       List<String> children = new ArrayList<>();
-      request(GET_CHILDREN, level, noWatch)
+      // A znode that is created between the two requests is left out with its children.
+      request(
+              GET_CHILDREN,
+              level.stream().filter(path -> znodes.containsKey(path)).toList(),
+              noWatch)
           .forEach(
               (path, response) -> {
                 for (int left = response.getInt(); left > 0; left--) {

@@ -49,23 +49,24 @@ final class SecretReferences {
                   container.ownText(variable),
                   isEscaped(workload.pod().environment().getOrDefault(variable, ""))));
     }
-    putRest(spec);
+    // The security of a cluster has only the names of Secrets, and their keys.
+    putRest(spec, spec.path("security"));
   }
 
   private static boolean isEscaped(String value) {
     return !VariableExpansion.escape(value).equals(value);
   }
 
-  private static void putRest(JsonNode node) {
-    if (SecretReference.of(node).isPresent()) {
+  private static void putRest(JsonNode node, JsonNode skipped) {
+    if (node.equals(skipped) || SecretReference.of(node).isPresent()) {
       return;
     }
     replace(node, Secrets::isSecret, name -> new SecretReference.Nowhere());
     node.properties().stream()
         .filter(property -> !PUBLIC.contains(property.getKey()))
-        .forEach(property -> putRest(property.getValue()));
+        .forEach(property -> putRest(property.getValue(), skipped));
     if (node.isArray()) {
-      node.forEach(SecretReferences::putRest);
+      node.forEach(element -> putRest(element, skipped));
     }
   }
 

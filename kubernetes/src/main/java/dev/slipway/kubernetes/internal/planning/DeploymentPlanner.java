@@ -116,6 +116,11 @@ public final class DeploymentPlanner {
             : Planner.plan(stage.goal(), facts));
   }
 
+  /** Checks whether a rollback removes the controllers while brokers still run in KRaft mode. */
+  public boolean skipsBrokerRollback() {
+    return migrations.skipsBrokerRollback();
+  }
+
   /** Plans a stage with another number of ZooKeeper servers. */
   public ClusterPlan withServers(int servers, ClusterPlan stage) {
     return Planner.plan(ZooKeeperResizer.with(servers, stage.spec()), facts(spec));

@@ -69,7 +69,9 @@ public final class MigrationChanges {
       case CONTROLLER_REMOVAL ->
           List.of(
               new Change(
-                  Action.REMOVE, "controllers and their volumes", "ZooKeeper has the metadata"),
+                  Action.REMOVE,
+                  "controllers and their volumes",
+                  "ZooKeeper has the metadata; the volumes stay if it has differed"),
               new Change(
                   Action.RESTART,
                   "brokers with settings of the migration",

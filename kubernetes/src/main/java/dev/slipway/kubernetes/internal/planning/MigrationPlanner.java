@@ -12,6 +12,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
@@ -39,6 +40,9 @@ public final class MigrationPlanner {
   private final TargetContext target;
   private final FactsReader reader;
   private Optional<Phase> completed = Optional.empty();
+
+  /** The result of checking that the controllers can serve brokers that use ZooKeeper, if any. */
+  private Optional<Boolean> controllersServe = Optional.empty();
 
   MigrationPlanner(ClusterSpec spec, TargetContext target, FactsReader reader) {
     this.spec = spec;
@@ -100,7 +104,34 @@ public final class MigrationPlanner {
     if (!problems.isEmpty()) {
       throw new InvalidPlanException(spec.name(), facts.target(), problems);
     }
+    if (target.options().transition().discardsDifferences()
+        && migration.rollsBack()
+        && MigrationSpec.phaseOf(stages.get(0)).equals(Optional.of(Phase.BROKER_ROLLBACK))) {
+      controllersServe = controllersServe.or(() -> Optional.of(controllersServe(deployed)));
+      if (skipsBrokerRollback()) {
+        stages.remove(0);
+      }
+    }
     return stages;
+  }
+
+  /** Checks whether brokers return to ZooKeeper all at once, since the controllers have failed. */
+  boolean skipsBrokerRollback() {
+    return controllersServe.equals(Optional.of(false));
+  }
+
+  private boolean controllersServe(ClusterSpec deployed) {
+    try (KubernetesAccess access =
+        new KubernetesAccess(target, Planner.adopt(deployed, reader.readDeployed(deployed)))) {
+      try {
+        new MetadataStores(access.plan(), access, TimeLimit.in(READ_LIMIT), true).awaitRollback();
+        return true;
+      } catch (NotReadyException failed) {
+        // This throws if ZooKeeper or the connection is the cause.
+        new MetadataStores(access.plan(), access, TimeLimit.in(Duration.ZERO)).zookeeper();
+        return false;
+      }
+    }
   }
 
   private boolean isFinalized() {

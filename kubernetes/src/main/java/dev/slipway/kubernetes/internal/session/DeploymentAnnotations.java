@@ -70,6 +70,15 @@ public final class DeploymentAnnotations {
 
     /** A marker that a migration to KRaft is finalized, so that ZooKeeper may be gone. */
     MIGRATED("slipway.dev/migrated-to-kraft"),
+    /**
+     * A marker that the volumes of the controllers stay in a rollback, since ZooKeeper differed.
+     */
+    STORES_DIFFERED("slipway.dev/stores-differed"),
+    /**
+     * A marker that brokers in KRaft mode have lost their controllers in a rollback, so that all
+     * have to restart at once.
+     */
+    WITHOUT_CONTROLLERS("slipway.dev/brokers-without-controllers"),
     /** The topics that got more replicas when brokers were added. */
     ADDED_REPLICAS("slipway.dev/added-replicas"),
 

@@ -13,32 +13,42 @@ import java.util.Optional;
  *     undone
  * @param replicationRate the data that a broker may send and receive per second while partitions
  *     move; empty for no limit
+ * @param discardsDifferences true if a migration or its rollback goes on although the stores differ
  */
 public record RolloutOptions(
     Duration keepOld,
     boolean discard,
     boolean holdsBeforeFinalizing,
-    Optional<DataSize> replicationRate) {
+    Optional<DataSize> replicationRate,
+    boolean discardsDifferences) {
   static final RolloutOptions PLAIN =
-      new RolloutOptions(Duration.ZERO, false, false, Optional.empty());
+      new RolloutOptions(Duration.ZERO, false, false, Optional.empty(), false);
 
   /** Returns a copy that keeps removed exposures open for another time. */
   public RolloutOptions keepingOldFor(Duration other) {
-    return new RolloutOptions(other, discard, holdsBeforeFinalizing, replicationRate);
+    return new RolloutOptions(
+        other, discard, holdsBeforeFinalizing, replicationRate, discardsDifferences);
   }
 
   /** Returns a copy that deletes the empty volumes of removed brokers. */
   public RolloutOptions discarding() {
-    return new RolloutOptions(keepOld, true, holdsBeforeFinalizing, replicationRate);
+    return new RolloutOptions(
+        keepOld, true, holdsBeforeFinalizing, replicationRate, discardsDifferences);
   }
 
   /** Returns a copy that stops an upgrade before the steps that can't be undone. */
   public RolloutOptions holdingBeforeFinalizing() {
-    return new RolloutOptions(keepOld, discard, true, replicationRate);
+    return new RolloutOptions(keepOld, discard, true, replicationRate, discardsDifferences);
   }
 
   /** Returns a copy with another throttle for moving partitions. */
   public RolloutOptions moving(DataSize perSecond) {
-    return new RolloutOptions(keepOld, discard, holdsBeforeFinalizing, Optional.of(perSecond));
+    return new RolloutOptions(
+        keepOld, discard, holdsBeforeFinalizing, Optional.of(perSecond), discardsDifferences);
+  }
+
+  /** Returns a copy that goes on although ZooKeeper and the controllers differ. */
+  public RolloutOptions discardingDifferences() {
+    return new RolloutOptions(keepOld, discard, holdsBeforeFinalizing, replicationRate, true);
   }
 }

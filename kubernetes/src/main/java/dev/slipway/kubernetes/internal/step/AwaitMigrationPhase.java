@@ -36,7 +36,11 @@ public final class AwaitMigrationPhase implements DeploymentStep {
                     .updateMembers(rollout.access(), rollout.context().requests(), tracker);
               }
               MetadataInventory metadata =
-                  new MetadataStores(plan, rollout.access(), TimeLimit.in(tracker.left()))
+                  new MetadataStores(
+                          plan,
+                          rollout.access(),
+                          TimeLimit.in(tracker.left()),
+                          rollout.context().target().options().transition().discardsDifferences())
                       .awaitPhase();
 
               tracker.report("migration", "phase " + phase + " is complete: " + metadata);

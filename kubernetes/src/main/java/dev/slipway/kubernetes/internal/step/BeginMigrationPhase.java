@@ -7,11 +7,9 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
@@ -52,7 +50,11 @@ public final class BeginMigrationPhase implements DeploymentStep {
     }
     ClusterSpec stored =
         DeployedSpec.read(context.target(), plan.name(), plan.spec().namespaces().kafka())
-            .filter(now -> KraftMigration.mayFollow(now, plan.spec()))
+            .filter(
+                now ->
+                    KraftMigration.mayFollow(now, plan.spec())
+                        || (context.planner().skipsBrokerRollback()
+                            && MigrationSpec.phaseOf(now).equals(Optional.of(Phase.KRAFT_BROKERS))))
             .orElseThrow(
                 () ->
                     new ApplyException(
@@ -61,14 +63,8 @@ public final class BeginMigrationPhase implements DeploymentStep {
                             + "': another deployment has changed the phase of its migration\n  fix: deploy again"));
     QuorumRemoval removal = new QuorumRemoval(context, stored);
     if (phase.isPresent()) {
-      if (phase.get() == Phase.CONTROLLER_REMOVAL) {
-        try (KubernetesAccess both =
-            new KubernetesAccess(
-                context.target(), Planner.adopt(stored, context.planner().facts(stored)))) {
-          new MetadataStores(both.plan(), both, TimeLimit.in(context.tracker().left()))
-              .awaitDualWrite();
-        }
-      }
+      DeploymentAnnotations annotations = new DeploymentAnnotations(context.client(), plan);
+      new RollbackPreparation(context, stored, annotations).before(phase.get(), rollout.desired());
       rollout.requireLease();
       context
           .applier()
@@ -83,7 +79,9 @@ public final class BeginMigrationPhase implements DeploymentStep {
         removal.stopControllers();
         new MetadataStores(plan, rollout.access(), TimeLimit.in(context.tracker().left()))
             .returnToZooKeeper();
-        removal.deleteVolumesOfControllers();
+        if (annotations.read(DeploymentAnnotations.AnnotationKey.STORES_DIFFERED).isEmpty()) {
+          removal.deleteVolumesOfControllers();
+        }
       }
     } else if (plan.clusterId().isPresent()) {
       new DeploymentAnnotations(context.client(), plan)

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -18,6 +19,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -82,6 +84,10 @@ public final class RestartPods implements DeploymentStep {
         restartServers(workload, outdated, rollout);
       } else if (workload.role() == NodeRole.CONTROLLER && losesMetadata(rollout)) {
         restartWithBrokers(workload, outdated, rollout);
+      } else if (workload.role() == NodeRole.BROKER && haveLostControllers(rollout)) {
+        pods.restart().killAndRestart(workload);
+        new DeploymentAnnotations(rollout.context().client(), rollout.plan())
+            .write(AnnotationKey.WITHOUT_CONTROLLERS, Set.of());
       } else {
         boolean later = rollout.restartsBrokersLater();
         pods.restart()
@@ -116,6 +122,14 @@ public final class RestartPods implements DeploymentStep {
     pods.readiness().gone(leaving.pods());
     ZooKeeperResizer.end(
         rollout.plan().spec(), new DeploymentAnnotations(context.client(), rollout.plan()));
+  }
+
+  private static boolean haveLostControllers(Rollout rollout) {
+    return MigrationSpec.phaseOf(rollout.plan().spec())
+            .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))
+        && !new DeploymentAnnotations(rollout.context().client(), rollout.plan())
+            .read(AnnotationKey.WITHOUT_CONTROLLERS)
+            .isEmpty();
   }
 
   private static boolean losesMetadata(Rollout rollout) {

@@ -292,9 +292,10 @@ final class Rules {
                       BASE + "core.configuration.UserFolder"))
                   .as("neither connect to nodes nor read the user's file"))
           .should()
-          // A Path names a file, like a string, and opens none. URLDecoder converts text.
+          // A Path names a file, like a string, and opens none. The other two convert text.
           .dependOnClassesThat(
-              IO_CLASSES.and(not(within("java.nio.file.Path", "java.net.URLDecoder"))))
+              IO_CLASSES.and(
+                  not(within("java.nio.file.Path", "java.net.URLDecoder", "java.net.URLEncoder"))))
           .because("core consists of values and functions, and of clients that check nodes");
 
   static final ArchRule CORE_USES_NO_CLIENT_LIBRARIES =

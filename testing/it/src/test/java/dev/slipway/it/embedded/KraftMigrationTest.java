@@ -123,6 +123,7 @@ class KraftMigrationTest {
       ledger.check(kafka);
     }
     assertThat(folder.resolve("moving-controller-0")).doesNotExist();
+    assertThat(folder).isDirectoryNotContaining("glob:**/controllers-before-rollback-*");
   }
 
   @Test
@@ -225,12 +226,7 @@ class KraftMigrationTest {
       boolean reversible =
           MigrationSpec.phaseOf(stored()).filter(begun -> begun != Phase.FINALIZATION).isPresent();
       if (reversible && random.nextBoolean()) {
-        kill(
-            ZOOKEEPER,
-            phase == Phase.KRAFT_BROKERS && random.nextBoolean()
-                ? Phase.BROKER_ROLLBACK
-                : Phase.CONTROLLER_REMOVAL,
-            random);
+        kill(ZOOKEEPER, Phase.CONTROLLER_REMOVAL, random);
       }
       try (EmbeddedDeployment kafka =
           target.deploy(reversible && random.nextBoolean() ? ZOOKEEPER : kraft)) {

@@ -10,17 +10,20 @@ import static dev.slipway.it.embedded.MigratedClusters.reelect;
 import static dev.slipway.it.embedded.MigratedClusters.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.Repeat;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -193,6 +196,43 @@ class KraftMigrationClusterTest {
         real.target().deploy(until(phase, zookeeper, kraft)).close();
         fill(kafka, name);
         assertRollsBack(zookeeper, name);
+      }
+      ledger.awaitMore(10);
+      ledger.check();
+    }
+  }
+
+  @Test
+  @Repeat
+  void rollsBackWithoutControllersOnlyOnRequest() throws Exception {
+    ClusterSpec zookeeper = withZooKeeper("kraft-silent", 1, 2);
+    try (KubernetesDeployment kafka = real.target().deploy(zookeeper);
+        KubernetesDeployment held =
+            real.target().holdBeforeFinalizing().deploy(cluster(zookeeper).kraft(1).build());
+        Ledger ledger = Ledger.open(kafka)) {
+      fill(kafka, "during");
+      ledger.awaitMore(10);
+      held.controller(ControllerPlan.FIRST_ID).stop();
+
+      Until.expected(
+          Duration.ofSeconds(10),
+          limit -> catchThrowable(() -> real.target().readyWithin(limit).deploy(zookeeper).close()),
+          failure ->
+              assertThat(failure)
+                  .hasMessageContainingAll(
+                      "the rollback can't begin", "discardMetadataDifferences()"));
+
+      try (KubernetesDeployment back =
+          real.target().discardMetadataDifferences().deploy(zookeeper)) {
+        assertThat(
+                real.client()
+                    .persistentVolumeClaims()
+                    .inNamespace(zookeeper.name())
+                    .list()
+                    .getItems())
+            .hasSize(back.nodes().size() + 1);
+        assertFilled(back, "during");
+        back.verify(Until.LIMIT).orThrow();
       }
       ledger.awaitMore(10);
       ledger.check();

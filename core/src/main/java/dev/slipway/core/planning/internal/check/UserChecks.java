@@ -13,6 +13,7 @@ import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.SecurityStage;
 import dev.slipway.core.planning.internal.input.TextSyntax;
+import dev.slipway.core.planning.internal.user.AclNames;
 import dev.slipway.core.planning.internal.user.ImplicitUsers;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
@@ -20,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Checks that the users of a secured cluster differ from each other, and that each can connect. */
 final class UserChecks {
@@ -29,10 +29,6 @@ final class UserChecks {
   /** The beginnings of the names of Slipway's own users, and of its files beside those of users. */
   private static final List<String> PREFIXES =
       List.of(MutualTls.ADMIN + "_", "ca_", "metrics_", SecurityPlan.KEY_STORE_PREFIX);
-
-  /** The names that are no valid last part of a path in ZooKeeper. */
-  private static final Pattern NO_ZNODE =
-      Pattern.compile("^\\.\\.?$|[/\\p{Cc}\\x{d800}-\\x{f8ff}\\x{fff0}-\\x{10ffff}]");
 
   private UserChecks() {}
 
@@ -110,7 +106,7 @@ final class UserChecks {
 
   private static void resource(
       String user, AclPlan acl, boolean inZooKeeper, ProblemList problems) {
-    if (inZooKeeper && !acl.resource().equals("TOPIC") && NO_ZNODE.matcher(acl.name()).find()) {
+    if (inZooKeeper && !acl.resource().equals("TOPIC") && !AclNames.fitsZooKeeper(acl.name())) {
       problems.error(
           ProblemCode.USER_INVALID,
           user,

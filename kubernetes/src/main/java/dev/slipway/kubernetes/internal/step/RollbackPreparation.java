@@ -1,0 +1,77 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.migration.MetadataStores;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.planning.DesiredState;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Compares ZooKeeper with the controllers before each phase of a rollback, and records what the
+ * later steps have to know.
+ *
+ * @param stored the specification with the phase that was begun last
+ */
+record RollbackPreparation(
+    DeployContext context, ClusterSpec stored, DeploymentAnnotations annotations) {
+  /**
+   * The time after which controllers that can't be read are given up, if the user has chosen so.
+   */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  void before(Phase next, DesiredState desired) {
+    if (MigrationSpec.controllersOf(stored).isEmpty()) {
+      if (next == Phase.CONTROLLERS) {
+        annotations.write(AnnotationKey.STORES_DIFFERED, Set.of());
+      }
+      return;
+    }
+    if (next == Phase.BROKER_ROLLBACK && MigrationSpec.controllersOf(desired.goal()).isEmpty()) {
+      withStores(
+          stores -> {
+            stores.awaitRollback();
+            return true;
+          });
+    } else if (next == Phase.CONTROLLER_REMOVAL) {
+      Optional<String> differences = withStores(MetadataStores::copyToZooKeeper);
+      if (differences.isPresent()) {
+        annotations.write(AnnotationKey.STORES_DIFFERED, Set.of("true"));
+        context
+            .tracker()
+            .report(
+                "migration",
+                "ZooKeeper differed from the controllers, whose volumes are kept"
+                    + differences.get());
+      }
+      annotations.write(
+          AnnotationKey.WITHOUT_CONTROLLERS,
+          context.planner().skipsBrokerRollback() ? Set.of("true") : Set.of());
+    }
+  }
+
+  private <T> T withStores(Function<MetadataStores, T> work) {
+    boolean discards = context.target().options().transition().discardsDifferences();
+    Duration left = context.tracker().left();
+    try (KubernetesAccess both =
+        new KubernetesAccess(
+            context.target(), Planner.adopt(stored, context.planner().facts(stored)))) {
+      return work.apply(
+          new MetadataStores(
+              both.plan(),
+              both,
+              TimeLimit.in(discards ? Collections.min(List.of(PATIENCE, left.dividedBy(2))) : left),
+              discards));
+    }
+  }
+}
