@@ -35,6 +35,7 @@ final class KraftNode implements HostedServer {
 
   private final Path config;
   private volatile @Nullable KafkaRaftServer server;
+  private volatile @Nullable TopicSnapshots snapshots;
 
   KraftNode(Path config) {
     this.config = config;
@@ -51,6 +52,7 @@ final class KraftNode implements HostedServer {
     KafkaRaftServer running = new KafkaRaftServer(KafkaConfig.fromProps(settings), Time.SYSTEM);
     server = running;
     running.startup();
+    snapshots = TopicSnapshots.of(running);
     started.run();
     running.awaitShutdown();
   }
@@ -91,6 +93,7 @@ final class KraftNode implements HostedServer {
    */
   @Override
   public void flushData() {
+    Optional.ofNullable(snapshots).ifPresent(TopicSnapshots::flush);
     broker().ifPresent(broker -> broker.shutdown(HANDOVER));
   }
 

@@ -7,6 +7,7 @@ import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.MonitoringPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.Access;
@@ -87,6 +88,12 @@ public final class ClusterVerifier implements Verifier {
               .filter(door -> door.listener().equals(exposed.kafkaName()))
               .forEach(door -> whoAnswers(door, tasks, settled));
         }
+      }
+      if (plan.usesKraft(NodeRole.BROKER) && !permitted.isEmpty()) {
+        tasks.begin(
+            TopicSettingsProbe.NAME,
+            "kafka",
+            () -> new TopicSettingsProbe(plan, access, permitted.get(0), seen).run(settled));
       }
       SecurityPlan.of(plan)
           .ifPresent(security -> new SecurityProbes(security, access, seen).begin(tasks, settled));

@@ -6,9 +6,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apiguardian.api.API;
 
 /**
@@ -24,6 +27,9 @@ public final class BrokerQuestion {
   private static final int DESCRIBE_CONFIGS = 32;
   private static final int VERSION = 1;
   private static final int BROKER = 4;
+  private static final int TOPIC = 2;
+  private static final int SOURCE_TOPIC = 1;
+  private static final int TOPICS_IN_REQUEST = 500;
 
   private BrokerQuestion() {}
 
@@ -108,6 +114,58 @@ public final class BrokerQuestion {
         KafkaProtocolClient.text(answer); // rack
       }
       return brokers;
+    }
+  }
+
+  /**
+   * Returns the names of the settings that the broker at an address takes for topics' own, by
+   * topic. Topics that it doesn't have are left out.
+   *
+   * @throws IOException if there is no valid response in time
+   */
+  public static Map<String, Set<String>> ownSettings(
+      Endpoint address, ListenerSecurity security, List<String> topics, Duration timeout)
+      throws IOException {
+    Map<String, Set<String>> settings = new TreeMap<>();
+    try (KafkaProtocolClient client = KafkaProtocolClient.open(address, security, timeout)) {
+      for (int first = 0; first < topics.size(); first += TOPICS_IN_REQUEST) {
+        List<String> batch =
+            topics.subList(first, Math.min(topics.size(), first + TOPICS_IN_REQUEST));
+        readOwnSettings(
+            client.request(DESCRIBE_CONFIGS, VERSION, body -> describe(body, batch)), settings);
+      }
+    }
+    return settings;
+  }
+
+  private static void describe(DataOutputStream body, List<String> topics) throws IOException {
+    body.writeInt(topics.size());
+    for (String topic : topics) {
+      body.writeByte(TOPIC);
+      KafkaProtocolClient.text(body, topic);
+      body.writeInt(-1); // all settings
+    }
+    body.writeBoolean(false); // no synonyms
+  }
+
+  private static void readOwnSettings(DataInputStream response, Map<String, Set<String>> settings)
+      throws IOException {
+    response.readInt(); // throttle time
+    for (int topics = response.readInt(); topics > 0; topics--) {
+      response.readShort(); // error
+      KafkaProtocolClient.text(response); // its message
+      response.readByte(); // type
+      String topic = KafkaProtocolClient.text(response);
+      for (int entries = response.readInt(); entries > 0; entries--) {
+        String name = KafkaProtocolClient.text(response);
+        KafkaProtocolClient.text(response); // value
+        response.readBoolean(); // read-only
+        if (response.readByte() == SOURCE_TOPIC) {
+          settings.computeIfAbsent(topic, none -> new TreeSet<>()).add(name);
+        }
+        response.readBoolean(); // sensitive
+        KafkaProtocolClient.require(response.readInt(), 0, "synonyms");
+      }
     }
   }
 }

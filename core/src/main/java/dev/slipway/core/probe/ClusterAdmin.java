@@ -121,6 +121,19 @@ public interface ClusterAdmin extends AutoCloseable {
   void forgetTopicSettings(Map<String, Set<String>> settings, Duration timeout);
 
   /**
+   * Makes every KRaft node drop settings that topics don't have according to the controllers. Kafka
+   * records no deletion of such a setting, so each gets its default value first.
+   *
+   * @param settings the names of the settings, by topic
+   * @throws IllegalStateException if the brokers refuse or don't respond; the message has the
+   *     reason
+   */
+  default void resetTopicSettings(Map<String, Set<String>> settings, Duration timeout) {
+    throw new IllegalStateException(
+        getClass().getName() + " can't reset settings (expected: the one of slipway-verify)");
+  }
+
+  /**
    * Raises the feature levels of a KRaft cluster to those of its nodes' version, as {@code
    * kafka-features.sh upgrade} does. A downgrade is impossible afterwards. Not for a cluster with
    * ZooKeeper, whose brokers get the version by their settings.

@@ -1,9 +1,12 @@
 package dev.slipway.kubernetes.internal.node;
 
+import dev.slipway.core.facts.MachineFacts.State;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.target.ClusterNode;
+import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodLog;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServerPod implements ClusterNode {
   private static final int LINES = 20;
 
+  private final TargetContext target;
+  private final ClusterPlan plan;
   private final KubernetesClient client;
   private final StoppedPods stopped;
   private final String namespace;
@@ -30,8 +35,15 @@ public final class ServerPod implements ClusterNode {
   private final int id;
 
   private ServerPod(
-      KubernetesClient client, StoppedPods stopped, WorkloadPlan workload, String name, int id) {
-    this.client = client;
+      TargetContext target,
+      ClusterPlan plan,
+      StoppedPods stopped,
+      WorkloadPlan workload,
+      String name,
+      int id) {
+    this.target = target;
+    this.plan = plan;
+    this.client = target.client();
     this.stopped = stopped;
     this.namespace = workload.identity().namespace();
     this.role = workload.role();
@@ -48,8 +60,7 @@ public final class ServerPod implements ClusterNode {
               return workload.nodes().stream()
                   .map(
                       node ->
-                          new ServerPod(
-                              target.client(), stopped, workload, node.name(), node.id()));
+                          new ServerPod(target, plan, stopped, workload, node.name(), node.id()));
             })
         .toList();
   }
@@ -85,12 +96,17 @@ public final class ServerPod implements ClusterNode {
    */
   @Override
   public void start() {
-    stopped.start(name);
+    try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
+      DeletedTopicSettings settings = new DeletedTopicSettings(access);
+      settings.beforeStart(role);
+      stopped.start(name);
+      settings.afterStart(role, id);
+    }
   }
 
   @Override
   public void stop() {
-    stopped.stop(name, null);
+    stop(null);
   }
 
   /**
@@ -99,7 +115,15 @@ public final class ServerPod implements ClusterNode {
    */
   @Override
   public void kill() {
-    stopped.stop(name, 0L);
+    stop(0L);
+  }
+
+  private void stop(@Nullable Long gracePeriod) {
+    // Without this node, the cluster may be unable to record a change.
+    try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
+      new DeletedTopicSettings(access).beforeStart(role);
+    }
+    stopped.stop(name, gracePeriod);
   }
 
   /**

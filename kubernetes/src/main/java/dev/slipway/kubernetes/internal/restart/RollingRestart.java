@@ -6,6 +6,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.PodReadinessAwaiter;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
@@ -155,6 +156,8 @@ public final class RollingRestart {
 
   private void restart(
       WorkloadPlan workload, List<NodePlan> nodes, Consumer<? super PodResource> deletion) {
+    DeletedTopicSettings settings = new DeletedTopicSettings(access);
+    settings.beforeStart(workload.role());
     precautions.requireLease();
     Map<String, Pod> before = watch.pods();
     for (NodePlan node : nodes) {
@@ -165,6 +168,7 @@ public final class RollingRestart {
     for (NodePlan node : nodes) {
       Pod old = before.get(node.name());
       await.servingAnew(node.name(), old == null ? "" : old.getMetadata().getUid());
+      settings.afterStart(workload.role(), node.id());
     }
   }
 }

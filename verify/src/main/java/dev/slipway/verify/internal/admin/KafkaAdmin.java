@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,9 +31,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -299,6 +302,36 @@ public final class KafkaAdmin implements ClusterAdmin {
               e);
         }
       }
+    }
+  }
+
+  @Override
+  public void resetTopicSettings(Map<String, Set<String>> settings, Duration timeout) {
+    NewTopic unused = new NewTopic(UUID.randomUUID().toString(), 1, (short) 1);
+    try {
+      Config defaults =
+          wait(
+              admin
+                  .createTopics(List.of(unused), new CreateTopicsOptions().validateOnly(true))
+                  .config(unused.name()),
+              timeout);
+      for (Map.Entry<String, Set<String>> topic : settings.entrySet()) {
+        Map<String, Optional<String>> values = new TreeMap<>();
+        topic
+            .getValue()
+            .forEach(
+                key ->
+                    values.put(
+                        key, Optional.ofNullable(defaults.get(key)).map(ConfigEntry::value)));
+        change(
+            new ConfigResource(ConfigResource.Type.TOPIC, topic.getKey()),
+            "settings of topic " + topic.getKey() + " can't be reset",
+            values,
+            timeout);
+        forgetTopicSettings(Map.of(topic.getKey(), topic.getValue()), timeout);
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      throw failure(e);
     }
   }
 

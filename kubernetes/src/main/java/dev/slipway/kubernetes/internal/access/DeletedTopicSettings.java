@@ -1,0 +1,80 @@
+package dev.slipway.kubernetes.internal.access;
+
+import dev.slipway.core.internal.topic.TopicSettingsLog;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.ClusterAdmin;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps KRaft nodes that start from applying the settings of deleted topics to new ones of the same
+ * names. A failure is only logged, since a restart may be what repairs the cluster.
+ */
+public record DeletedTopicSettings(KubernetesAccess access) {
+  private static final Logger LOG = LoggerFactory.getLogger(DeletedTopicSettings.class);
+  private static final Duration RESPONSE = Duration.ofSeconds(10);
+
+  /** Adds the deletion of such settings to the log of the controllers. */
+  public void beforeStart(NodeRole role) {
+    if (access.plan().usesKraft(role)) {
+      reset(TopicSettingsLog::atRisk);
+    }
+  }
+
+  /**
+   * Deletes such settings if a broker has them. Its snapshot may be older than that of the
+   * controllers, whose log then doesn't show them.
+   */
+  public void afterStart(NodeRole role, int id) {
+    if (role == NodeRole.BROKER && access.plan().usesKraft(role)) {
+      ListenerPlan listener = access.plan().interBrokerListener();
+      reset(
+          log -> {
+            Map<String, Set<String>> found =
+                log.onlyOn(
+                    access.broker(id, listener), access.as(MutualTls.ADMIN, listener), RESPONSE);
+            if (!found.isEmpty()) {
+              // A client may have set them since the log was read.
+              Map<String, Set<String>> again =
+                  TopicSettingsLog.read(access.plan(), access)
+                      .onlyOn(
+                          access.broker(id, listener),
+                          access.as(MutualTls.ADMIN, listener),
+                          RESPONSE);
+              found.forEach((topic, keys) -> keys.retainAll(again.getOrDefault(topic, Set.of())));
+              found.values().removeIf(Set::isEmpty);
+            }
+            return found;
+          });
+    }
+  }
+
+  private void reset(Search search) {
+    try {
+      Map<String, Set<String>> settings = search.in(TopicSettingsLog.read(access.plan(), access));
+      if (!settings.isEmpty()) {
+        try (ClusterAdmin admin = access.admin()) {
+          admin.resetTopicSettings(settings, RESPONSE);
+        }
+      }
+    } catch (IOException | KubernetesClientException e) {
+      LOG.debug("The settings of the topics of {} can't be read", access.plan().name(), e);
+    } catch (IllegalStateException e) {
+      LOG.warn(
+          "Topics of {} may get the settings of deleted ones: {}",
+          access.plan().name(),
+          e.getMessage());
+    }
+  }
+
+  private interface Search {
+    Map<String, Set<String>> in(TopicSettingsLog log) throws IOException;
+  }
+}

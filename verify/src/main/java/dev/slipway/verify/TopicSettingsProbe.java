@@ -1,0 +1,71 @@
+package dev.slipway.verify;
+
+import dev.slipway.core.internal.topic.TopicSettingsLog;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.Access;
+import dev.slipway.core.probe.Access.Door;
+import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.verify.internal.request.Deadline;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+
+/** Checks that no broker in KRaft mode applies the settings of a deleted topic to a new one. */
+record TopicSettingsProbe(ClusterPlan plan, Access access, Door door, Queue<String> notes) {
+  static final String NAME = "topic settings";
+  private static final Duration RESPONSE = Duration.ofSeconds(10);
+  private static final int MOST_NAMES = 5;
+
+  /** Returns the result; none if nodes don't respond, which other probes report. */
+  List<ProbeResult> run(Deadline deadline) {
+    ProbeResult result = deadline.check(() -> now(deadline), ProbeResult::passed);
+    if (result.outcome() == ProbeResult.Outcome.INCONCLUSIVE) {
+      notes.add("the settings of topics are not compared between the nodes: " + result.seen());
+      return List.of();
+    }
+    return List.of(result);
+  }
+
+  private ProbeResult now(Deadline deadline) {
+    long begin = System.nanoTime();
+    List<String> wrong = new ArrayList<>();
+    try {
+      TopicSettingsLog log = TopicSettingsLog.read(plan, access);
+      for (int broker = 0; broker < door.brokers().size(); broker++) {
+        for (var topic :
+            log.onlyOn(
+                    door.brokers().get(broker),
+                    door.security(),
+                    Collections.min(List.of(RESPONSE, deadline.left())))
+                .entrySet()) {
+          wrong.add(topic.getKey() + " has " + topic.getValue() + " on broker " + broker);
+        }
+      }
+    } catch (IOException e) {
+      if (wrong.isEmpty()) {
+        return ProbeResult.inconclusive(
+            NAME,
+            "kafka",
+            BrokerProbes.since(begin),
+            KafkaErrors.seen(e),
+            "a response",
+            "a node is down");
+      }
+    }
+    return wrong.isEmpty()
+        ? ProbeResult.passed(
+            NAME, "kafka", BrokerProbes.since(begin), "as in the log of the controllers")
+        : ProbeResult.failed(
+            NAME,
+            "kafka",
+            BrokerProbes.since(begin),
+            String.join("; ", wrong.subList(0, Math.min(MOST_NAMES, wrong.size())))
+                + (wrong.size() > MOST_NAMES ? "; " + (wrong.size() - MOST_NAMES) + " more" : ""),
+            "only the settings in the log of the controllers",
+            "it has kept those of a deleted topic: set each to the value that you want, and then delete it if you like");
+  }
+}
