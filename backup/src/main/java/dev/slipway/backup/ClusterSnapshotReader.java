@@ -18,11 +18,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,12 +38,14 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.SecurityDisabledException;
@@ -235,17 +240,11 @@ final class ClusterSnapshotReader {
   private List<Topic> topics() {
     Map<String, TopicDescription> described = described();
     described.keySet().removeIf(name -> name.startsWith(TopicRestorer.RESTORE_MARKER));
-    Map<String, Map<String, String>> settings = settings(described.keySet());
-    List<TopicPartition> partitions =
-        described.values().stream()
-            .flatMap(
-                topic ->
-                    topic.partitions().stream()
-                        .map(each -> new TopicPartition(topic.name(), each.partition())))
-            .toList();
-    Map<TopicPartition, Long> firsts = offsets(partitions, OffsetSpec.earliest(), COMMITTED);
-    Map<TopicPartition, Long> all = offsets(partitions, OffsetSpec.latest(), UNCOMMITTED);
-    Map<TopicPartition, Long> ends = offsets(partitions, OffsetSpec.latest(), COMMITTED);
+    Map<TopicPartition, PartitionReassignment> moves = moves();
+    Map<String, Map<String, String>> settings = settings(described);
+    Map<TopicPartition, Long> firsts = offsets(described, OffsetSpec.earliest(), COMMITTED);
+    Map<TopicPartition, Long> all = offsets(described, OffsetSpec.latest(), UNCOMMITTED);
+    Map<TopicPartition, Long> ends = offsets(described, OffsetSpec.latest(), COMMITTED);
     ends.forEach(
         (partition, end) -> {
           long more = all.getOrDefault(partition, end) - end;
@@ -261,7 +260,7 @@ final class ClusterSnapshotReader {
                 new Topic(
                     topic.name(),
                     topic.topicId().toString(),
-                    topic.partitions().get(0).replicas().size(),
+                    replicationFactor(topic, moves),
                     settings.getOrDefault(topic.name(), Map.of()),
                     IntStream.range(0, topic.partitions().size())
                         .mapToObj(number -> new TopicPartition(topic.name(), number))
@@ -273,24 +272,62 @@ final class ClusterSnapshotReader {
         .toList();
   }
 
+  private Map<TopicPartition, PartitionReassignment> moves() {
+    try {
+      return AdminCalls.of(admin.listPartitionReassignments().reassignments());
+    } catch (ExecutionException e) {
+      notes.add("the replication factor of partitions that move, if any: " + e.getCause());
+      return Map.of();
+    }
+  }
+
+  /**
+   * Returns the number of replicas after a move, during which a partition has the old and the new
+   * ones.
+   */
+  private static int replicationFactor(
+      TopicDescription topic, Map<TopicPartition, PartitionReassignment> moves) {
+    PartitionReassignment move = moves.get(new TopicPartition(topic.name(), 0));
+    return move == null
+        ? topic.partitions().get(0).replicas().size()
+        : move.replicas().size() - move.removingReplicas().size();
+  }
+
+  /**
+   * Returns the end offsets of all partitions, and removes the topics that are deleted meanwhile.
+   */
+  Map<TopicPartition, Long> ends(Map<String, TopicDescription> topics) {
+    return offsets(topics, OffsetSpec.latest(), COMMITTED);
+  }
+
   /**
    * Reads the offsets of partitions. The exception names the partitions without a leader, which
    * later requests would wait for in vain.
    */
   private Map<TopicPartition, Long> offsets(
-      List<TopicPartition> partitions, OffsetSpec which, ListOffsetsOptions of) {
-    Map<TopicPartition, OffsetSpec> requested = new HashMap<>();
-    partitions.forEach(partition -> requested.put(partition, which));
-    ListOffsetsResult answers = admin.listOffsets(requested, of);
+      Map<String, TopicDescription> topics, OffsetSpec which, ListOffsetsOptions of) {
+    List<TopicPartition> partitions =
+        topics.values().stream()
+            .flatMap(
+                topic ->
+                    topic.partitions().stream()
+                        .map(each -> new TopicPartition(topic.name(), each.partition())))
+            .toList();
     Map<TopicPartition, Long> offsets = new TreeMap<>(PartitionNames.IN_ORDER);
     Map<TopicPartition, Throwable> silent = new TreeMap<>(PartitionNames.IN_ORDER);
-    for (TopicPartition partition : partitions) {
-      try {
-        offsets.put(partition, AdminCalls.of(answers.partitionResult(partition)).offset());
-      } catch (ExecutionException e) {
-        silent.put(partition, e.getCause());
-      }
-    }
+    silent.putAll(
+        request(
+            topics,
+            partitions,
+            TopicPartition::topic,
+            missing ->
+                admin.listOffsets(
+                        missing.stream()
+                            .collect(Collectors.toMap(partition -> partition, partition -> which)),
+                        of)
+                    ::partitionResult,
+            (TopicPartition partition, ListOffsetsResult.ListOffsetsResultInfo result) ->
+                offsets.put(partition, result.offset())));
     if (!silent.isEmpty()) {
       throw new BackupException(
           "offsets of partitions can't be read: "
@@ -298,21 +335,69 @@ final class ClusterSnapshotReader {
               + " (expected: a leader for each)\n  fix: start the brokers that have their replicas,"
               + " or delete their topics");
     }
+    offsets.keySet().removeIf(partition -> !topics.containsKey(partition.topic()));
     return offsets;
   }
 
-  private Map<String, Map<String, String>> settings(Collection<String> topics) {
+  /**
+   * Sends a request for parts of topics, and repeats it for those that a broker doesn't have yet.
+   * Topics that were deleted meanwhile are removed from the map.
+   *
+   * @return the errors of the other topics
+   */
+  private <K, V> Map<K, Throwable> request(
+      Map<String, TopicDescription> topics,
+      Collection<K> keys,
+      Function<K, String> topic,
+      Function<Collection<K>, Function<K, KafkaFuture<V>>> request,
+      BiConsumer<K, V> results) {
+    TimeLimit limit = TimeLimit.in(RETRY_LIMIT);
+    for (Collection<K> missing = keys; ; ) {
+      Function<K, KafkaFuture<V>> responses = request.apply(missing);
+      Map<K, Throwable> errors = new HashMap<>();
+      for (K key : missing) {
+        try {
+          results.accept(key, AdminCalls.of(responses.apply(key)));
+        } catch (ExecutionException e) {
+          errors.put(key, e.getCause());
+        }
+      }
+      if (!errors.isEmpty()) {
+        Map<String, Uuid> ids =
+            listed().stream().collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
+        errors.keySet().stream()
+            .map(topic)
+            .forEach(
+                name ->
+                    topics.computeIfPresent(
+                        name,
+                        (same, before) -> before.topicId().equals(ids.get(name)) ? before : null));
+        errors.keySet().removeIf(key -> !topics.containsKey(topic.apply(key)));
+      }
+      if (errors.isEmpty()
+          || !errors.values().stream().allMatch(UnknownTopicOrPartitionException.class::isInstance)
+          || !limit.sleep(CHECK_INTERVAL)) {
+        return errors;
+      }
+      missing = errors.keySet();
+    }
+  }
+
+  private Map<String, Map<String, String>> settings(Map<String, TopicDescription> topics) {
     Map<String, Map<String, String>> settings = new TreeMap<>();
-    AdminCalls.of(
-            "settings of topics can't be read",
-            admin
-                .describeConfigs(
-                    topics.stream()
-                        .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
-                        .toList())
-                .all())
-        .forEach(
-            (topic, config) ->
+    Map<ConfigResource, Throwable> errors =
+        request(
+            topics,
+            topics.keySet().stream()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList(),
+            ConfigResource::name,
+            missing -> {
+              Map<ConfigResource, KafkaFuture<Config>> responses =
+                  admin.describeConfigs(missing).values();
+              return topic -> Objects.requireNonNull(responses.get(topic));
+            },
+            (ConfigResource topic, Config config) ->
                 settings.put(
                     topic.name(),
                     own(
@@ -321,6 +406,10 @@ final class ClusterSnapshotReader {
                             entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
                                 || (KEEPING.contains(entry.name())
                                     && entry.source() != ConfigSource.DEFAULT_CONFIG))));
+    if (!errors.isEmpty()) {
+      throw new BackupException(
+          "settings of topics can't be read: " + errors.values().iterator().next());
+    }
     return settings;
   }
 

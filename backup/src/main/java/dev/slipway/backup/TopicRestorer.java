@@ -5,7 +5,6 @@ import dev.slipway.core.problem.BackupException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,13 +82,14 @@ final class TopicRestorer {
    *     than in the backup; nothing is changed then
    */
   RestoreProgress prepare() {
-    Map<String, TopicDescription> there = new ClusterSnapshotReader(admin).described();
+    ClusterSnapshotReader reader = new ClusterSnapshotReader(admin);
+    Map<String, TopicDescription> there = reader.described();
     Set<String> markerTopics =
         there.keySet().stream()
             .filter(name -> name.startsWith(RESTORE_MARKER))
             .collect(Collectors.toSet());
     there.keySet().removeAll(markerTopics);
-    Map<TopicPartition, Long> written = written(there);
+    Map<TopicPartition, Long> written = reader.ends(there);
     boolean goesOn = markerTopics.equals(Set.of(markerTopic()));
     if (!goesOn) {
       requireEmpty(markerTopics, written);
@@ -157,17 +157,6 @@ final class TopicRestorer {
 
   private String markerTopic() {
     return RESTORE_MARKER + moment.id();
-  }
-
-  private Map<TopicPartition, Long> written(Map<String, TopicDescription> there) {
-    return new HashMap<>(
-        consumer.endOffsets(
-            there.values().stream()
-                .flatMap(
-                    topic ->
-                        topic.partitions().stream()
-                            .map(each -> new TopicPartition(topic.name(), each.partition())))
-                .toList()));
   }
 
   private static void requireEmpty(Set<String> markerTopics, Map<TopicPartition, Long> written) {

@@ -213,6 +213,7 @@ final class ClusterLauncher {
               start.configureCluster(
                   files.topics(),
                   !folder.isTemporary(),
+                  files.wasUsed(),
                   files.missingReplicas(plan),
                   folder.isTemporary() ? Optional.empty() : keptWithMetadata(plan)));
       if (!folder.isTemporary()) {

@@ -176,6 +176,11 @@ final class DataFolder {
         .map(left -> MissingReplicas.of(plan, Files.exists(root.resolve(FROM_ONE_BROKER))));
   }
 
+  /** Checks whether an earlier cluster has used the folder. */
+  boolean wasUsed() {
+    return before.isPresent();
+  }
+
   /** Records that the missing replicas of the topics have been created. */
   void replicated() throws IOException {
     Files.deleteIfExists(root.resolve(FROM_ONE_BROKER));

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ final class NodeStarter {
   private final Map<String, EmbeddedNode> nodes;
   private final NodeFailureLog failures;
   private final ProcessDeadline limit;
+
+  /** The reason to report if the time limit passes now. */
+  private volatile String lacking = "is running, but does not have all cluster metadata yet";
 
   NodeStarter(
       ClusterPlan plan,
@@ -131,6 +135,7 @@ final class NodeStarter {
    *
    * @param topicsFile the topics to create, in the format that child JVMs read
    * @param isKept whether the data may have been written by an older Kafka
+   * @param hasTopics whether an earlier cluster may have left topics
    * @param missing the replicas that existing topics may lack
    * @param dynamicSetting a setting that the brokers get by a request before topics are created,
    *     since that has precedence over their files
@@ -138,6 +143,7 @@ final class NodeStarter {
   void configureCluster(
       Path topicsFile,
       boolean isKept,
+      boolean hasTopics,
       Optional<MissingReplicas> missing,
       Optional<PlannedSetting> dynamicSetting) {
     NodeProcess process =
@@ -157,7 +163,11 @@ final class NodeStarter {
       settled =
           settled
               .thenCompose(nothing -> awaitMetadata(List.of()))
-              .thenCompose(nothing -> addReplicas(process, bootstrap, missing.get()));
+              .thenCompose(
+                  nothing ->
+                      step(
+                          "new replicas are still being copied",
+                          () -> addReplicas(process, bootstrap, missing.get())));
     }
     if (isKept && plan.quorum() instanceof QuorumPlan.Kraft) {
       settled = settled.thenCompose(nothing -> process.upgradeFeatures(bootstrap, limit.left()));
@@ -178,6 +188,16 @@ final class NodeStarter {
     // A client may send its first request to any broker, so all need the metadata.
     List<String> topics = plan.topics().stream().map(TopicPlan::name).toList();
     settled = settled.thenCompose(nothing -> awaitMetadata(topics));
+    if (hasTopics) {
+      settled =
+          settled
+              .thenCompose(
+                  nothing ->
+                      step(
+                          "not all partitions have a leader yet",
+                          () -> process.awaitLeaders(bootstrap, limit.left())))
+              .thenCompose(this::awaitMetadata);
+    }
     try {
       limit.join(allOrFirstFailure(settled));
     } catch (NotReadyException e) {
@@ -188,10 +208,23 @@ final class NodeStarter {
           headline() + " within " + limit.limit(),
           plan.brokers().stream()
               .map(broker -> nodes.get(broker.name()))
-              .map(node -> failure(node, "is running, but does not have all cluster metadata yet"))
+              .map(node -> failure(node, lacking))
               .toList(),
           e);
     }
+  }
+
+  /** Runs a step that has its own reason for a start that takes too long. */
+  private <T extends @Nullable Object> CompletableFuture<T> step(
+      String reason, Supplier<CompletableFuture<T>> work) {
+    String before = lacking;
+    lacking = "is running, but " + reason;
+    return work.get()
+        .thenApply(
+            result -> {
+              lacking = before;
+              return result;
+            });
   }
 
   private CompletableFuture<@Nullable Void> addReplicas(

@@ -113,6 +113,15 @@ public final class NodeHost {
                     return replicas.list();
                   }
                 });
+        case "await-leaders" ->
+            answerInBackground(
+                request,
+                () -> {
+                  try (Replicas replicas =
+                      new Replicas(request.argument(0), millis(request.argument(1)))) {
+                    return replicas.awaitLeaders();
+                  }
+                });
         case "place-replicas" ->
             inBackground(
                 request,

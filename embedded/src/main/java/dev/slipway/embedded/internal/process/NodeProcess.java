@@ -152,6 +152,11 @@ public final class NodeProcess implements AutoCloseable {
         .thenApply(ReplicaList::of);
   }
 
+  /** Returns the names of all topics when the leaders of their partitions respond. */
+  public CompletableFuture<List<String>> awaitLeaders(String bootstrapServers, Duration timeout) {
+    return connection.query("await-leaders", bootstrapServers, Long.toString(timeout.toMillis()));
+  }
+
   /**
    * Moves the replicas of partitions to the given brokers. The future completes when all replicas
    * are in sync.

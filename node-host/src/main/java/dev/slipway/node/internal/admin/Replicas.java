@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads and changes the assignment of replicas to brokers. */
@@ -72,6 +74,38 @@ public final class Replicas implements AutoCloseable {
       }
     }
     return fields.toArray(String[]::new);
+  }
+
+  /**
+   * Waits until the leaders of all partitions respond, and returns the names of their topics.
+   * Partitions without a running replica in sync aren't awaited, since only their users can repair
+   * them.
+   */
+  public String[] awaitLeaders() throws InterruptedException, ExecutionException, TimeoutException {
+    DescribeProducersOptions attempt =
+        new DescribeProducersOptions().timeoutMs((int) DESCRIPTIONS.toMillis());
+    while (true) {
+      List<TopicPartition> partitions =
+          topics().stream()
+              .flatMap(
+                  topic ->
+                      topic.partitions().stream()
+                          .filter(
+                              partition ->
+                                  partition.isr().stream().anyMatch(broker -> !broker.isEmpty()))
+                          .map(
+                              partition -> new TopicPartition(topic.name(), partition.partition())))
+              .toList();
+      try {
+        answer(admin.describeProducers(partitions, attempt).all());
+        return partitions.stream().map(TopicPartition::topic).distinct().toArray(String[]::new);
+      } catch (ExecutionException e) {
+        // A topic may have been deleted meanwhile.
+        if (!(e.getCause() instanceof RetriableException) || !deadline.sleep(CHECK_INTERVAL)) {
+          throw e;
+        }
+      }
+    }
   }
 
   /**
@@ -154,8 +188,8 @@ public final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Moves partitions to other brokers. Returns when the cluster has no running reassignments: then
-   * all replicas are in sync.
+   * Moves partitions to other brokers. Returns when these have moved. Moves that others have begun
+   * may take any time.
    *
    * @param fields three fields for each partition: topic, number, and the ids of the brokers
    */
@@ -169,21 +203,22 @@ public final class Replicas implements AutoCloseable {
               new NewPartitionReassignment(
                   Stream.of(fields.get(i + 2).split(",")).map(Integer::valueOf).toList())));
     }
-    if (!wanted.isEmpty()) {
-      answer(admin.alterPartitionReassignments(wanted).all());
+    if (wanted.isEmpty()) {
+      return;
     }
-    Set<TopicPartition> moving = moving();
+    answer(admin.alterPartitionReassignments(wanted).all());
+    Set<TopicPartition> moving = moving(wanted.keySet());
     while (!moving.isEmpty()) {
       if (!deadline.sleep(CHECK_INTERVAL)) {
         throw new TimeoutException("replicas are still being copied: " + moving);
       }
-      moving = moving();
+      moving = moving(wanted.keySet());
     }
   }
 
-  private Set<TopicPartition> moving()
+  private Set<TopicPartition> moving(Set<TopicPartition> partitions)
       throws InterruptedException, ExecutionException, TimeoutException {
-    return answer(admin.listPartitionReassignments().reassignments()).keySet();
+    return answer(admin.listPartitionReassignments(partitions).reassignments()).keySet();
   }
 
   private <T> T answer(KafkaFuture<T> future)
