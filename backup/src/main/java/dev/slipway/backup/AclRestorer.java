@@ -1,8 +1,10 @@
 package dev.slipway.backup;
 
+import dev.slipway.core.plan.SecurityPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -28,26 +30,28 @@ final class AclRestorer {
   }
 
   /** Restores everything, and returns notes on the differences to the backup. */
-  List<String> restore(ClusterSnapshot moment) {
-    restoreAcls(moment);
-    restoreQuotas(moment);
+  List<String> restore(ClusterSnapshot moment, Optional<SecurityPlan> security) {
+    RestoredPermissions permissions = new RestoredPermissions(moment, security);
+    notes.addAll(permissions.notes());
+    restoreAcls(permissions.acls());
+    restoreQuotas(permissions.quotas());
     restoreSettings(moment.brokerSettings());
     new ConfigResources(admin, notes).restore(moment.resourceSettings());
     return notes;
   }
 
-  private void restoreAcls(ClusterSnapshot moment) {
-    if (moment.rights().isEmpty()) {
+  private void restoreAcls(List<ClusterSnapshot.Acl> acls) {
+    if (acls.isEmpty()) {
       return;
     }
-    if (hasAuthorizerWithoutSuperUsers() && !allowsClusterActions(moment)) {
+    if (hasAuthorizerWithoutSuperUsers() && !allowsClusterActions(acls)) {
       notes.add(
           "ACLs: none, since this cluster has no super users: a resource with ACLs would deny"
               + " access to all other users, even to brokers");
       return;
     }
     List<AclBinding> known = new ArrayList<>();
-    for (ClusterSnapshot.Acl acl : moment.rights()) {
+    for (ClusterSnapshot.Acl acl : acls) {
       try {
         known.add(AclsAndQuotas.binding(acl));
       } catch (IllegalArgumentException e) {
@@ -65,8 +69,8 @@ final class AclRestorer {
     }
   }
 
-  private static boolean allowsClusterActions(ClusterSnapshot moment) {
-    return moment.rights().stream()
+  private static boolean allowsClusterActions(List<ClusterSnapshot.Acl> acls) {
+    return acls.stream()
         .filter(acl -> acl.resource().equals("CLUSTER") && acl.permission().equals("ALLOW"))
         .anyMatch(acl -> Set.of("ALL", "CLUSTER_ACTION").contains(acl.operation()));
   }
@@ -80,15 +84,13 @@ final class AclRestorer {
         && brokers.get("super.users") == null;
   }
 
-  private void restoreQuotas(ClusterSnapshot moment) {
-    if (moment.quotas().isEmpty()) {
+  private void restoreQuotas(List<ClusterSnapshot.Quota> quotas) {
+    if (quotas.isEmpty()) {
       return;
     }
     try {
       AdminCalls.of(
-          admin
-              .alterClientQuotas(moment.quotas().stream().map(AclsAndQuotas::alteration).toList())
-              .all());
+          admin.alterClientQuotas(quotas.stream().map(AclsAndQuotas::alteration).toList()).all());
     } catch (ExecutionException e) {
       notes.add("quotas: " + e.getCause());
     }

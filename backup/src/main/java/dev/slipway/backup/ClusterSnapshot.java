@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster's name
  * @param clusterId Kafka's id of the cluster
  * @param at the time of the snapshot in ISO 8601 format
+ * @param specifiedUsers the users whose permissions came from the specification; null in backups of
+ *     early versions
  * @param brokerSettings the dynamic default settings of all brokers
  * @param resourceSettings the settings of groups and client metrics subscriptions; empty in backups
  *     of early versions
@@ -36,6 +38,7 @@ record ClusterSnapshot(
     List<GroupOffset> offsets,
     List<Acl> rights,
     List<Quota> quotas,
+    @Nullable List<String> specifiedUsers,
     Map<String, String> brokerSettings,
     List<ResourceSettings> resourceSettings,
     List<String> notes) {

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -100,7 +101,7 @@ final class ClusterSnapshotReader {
   /**
    * Reads the state. Group offsets are read first, so that none is beyond the end of its partition.
    */
-  ClusterSnapshot moment(String cluster) {
+  ClusterSnapshot moment(String cluster, Optional<Set<String>> specifiedUsers) {
     List<GroupOffset> offsets = offsets();
     List<Topic> topics = topics();
     Map<String, Integer> partitions =
@@ -125,6 +126,7 @@ final class ClusterSnapshotReader {
             .toList(),
         acls,
         quotas,
+        specifiedUsers.map(users -> users.stream().sorted().toList()).orElse(null),
         brokers,
         resources,
         notes);

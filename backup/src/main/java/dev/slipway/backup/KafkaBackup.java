@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
@@ -18,17 +19,23 @@ import org.apache.kafka.common.KafkaException;
 final class KafkaBackup implements Backup {
   private final String cluster;
   private final BackupClientFactory clients;
+  private final Optional<Set<String>> specifiedUsers;
   private final Consumer<BackupProgress> listener;
 
-  KafkaBackup(String cluster, BackupClientFactory clients, Consumer<BackupProgress> listener) {
+  KafkaBackup(
+      String cluster,
+      BackupClientFactory clients,
+      Optional<Set<String>> specifiedUsers,
+      Consumer<BackupProgress> listener) {
     this.cluster = cluster;
     this.clients = clients;
+    this.specifiedUsers = specifiedUsers;
     this.listener = listener;
   }
 
   @Override
   public Backup progress(Consumer<BackupProgress> listener) {
-    return new KafkaBackup(cluster, clients, listener);
+    return new KafkaBackup(cluster, clients, specifiedUsers, listener);
   }
 
   @Override
@@ -79,7 +86,7 @@ final class KafkaBackup implements Backup {
               .formatted(files));
     }
     if (begun.isEmpty()) {
-      ClusterSnapshot now = snapshotReader.moment(cluster);
+      ClusterSnapshot now = snapshotReader.moment(cluster, specifiedUsers);
       files.begin(now);
       return now;
     }

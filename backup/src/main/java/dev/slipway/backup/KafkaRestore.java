@@ -5,6 +5,7 @@ import dev.slipway.core.backup.BackupProgress;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.BackupException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
@@ -24,17 +26,23 @@ import org.apache.kafka.common.TopicPartition;
 final class KafkaRestore implements Restore {
   private final String cluster;
   private final BackupClientFactory clients;
+  private final Optional<SecurityPlan> security;
   private final Consumer<BackupProgress> listener;
 
-  KafkaRestore(String cluster, BackupClientFactory clients, Consumer<BackupProgress> listener) {
+  KafkaRestore(
+      String cluster,
+      BackupClientFactory clients,
+      Optional<SecurityPlan> security,
+      Consumer<BackupProgress> listener) {
     this.cluster = cluster;
     this.clients = clients;
+    this.security = security;
     this.listener = listener;
   }
 
   @Override
   public Restore progress(Consumer<BackupProgress> listener) {
-    return new KafkaRestore(cluster, clients, listener);
+    return new KafkaRestore(cluster, clients, security, listener);
   }
 
   @Override
@@ -48,13 +56,13 @@ final class KafkaRestore implements Restore {
       BackupReader backup = BackupReader.in(store);
       try (Admin admin = clients.admin();
           var consumer = clients.consumer()) {
-        TopicRestorer topics = new TopicRestorer(admin, consumer, backup.moment());
+        TopicRestorer topics = new TopicRestorer(admin, consumer, clients, backup.moment());
         OffsetTranslator translation = write(backup, topics.prepare());
         topics.requireAlone(translation.counts());
         restoreOffsets(admin, backup.moment(), translation);
         List<String> notes = new ArrayList<>(topics.applyFinalSettings());
         // ACLs come last, because they can restrict this client.
-        notes.addAll(new AclRestorer(admin).restore(backup.moment()));
+        notes.addAll(new AclRestorer(admin).restore(backup.moment(), security));
         topics.finish();
         return backup.report(notes);
       }

@@ -5,16 +5,18 @@ import dev.slipway.core.problem.BackupException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -67,11 +69,20 @@ final class TopicRestorer {
   private final Consumer<byte[], byte[]> consumer;
   private final ClusterSnapshot moment;
   private final List<String> notes = new ArrayList<>();
+  private final RestoreMarker marker;
 
-  TopicRestorer(Admin admin, Consumer<byte[], byte[]> consumer, ClusterSnapshot moment) {
+  /** The own settings of the topics that existed before the restore, as far as it changes them. */
+  private final Map<String, Map<String, String>> existing = new HashMap<>();
+
+  TopicRestorer(
+      Admin admin,
+      Consumer<byte[], byte[]> consumer,
+      BackupClientFactory clients,
+      ClusterSnapshot moment) {
     this.admin = admin;
     this.consumer = consumer;
     this.moment = moment;
+    this.marker = new RestoreMarker(RESTORE_MARKER + moment.id(), admin, consumer, clients);
   }
 
   /**
@@ -99,10 +110,14 @@ final class TopicRestorer {
         goesOn
             ? RestoreProgress.read(consumer, awaitStableOffsets(written))
             : RestoreProgress.none();
-    if (!goesOn) {
-      make(new NewTopic(markerTopic(), Optional.of(1), Optional.empty()));
-    }
     Map<String, String> keeping = keeping();
+    if (goesOn) {
+      existing.putAll(marker.read());
+    } else {
+      make(new NewTopic(markerTopic(), Optional.of(brokers()), Optional.empty()).configs(keeping));
+    }
+    keepRecordsOf(
+        moment.topics().stream().map(Topic::name).filter(there::containsKey).toList(), keeping);
     for (Topic topic : moment.topics()) {
       TopicDescription known = there.get(topic.name());
       if (known == null) {
@@ -119,6 +134,48 @@ final class TopicRestorer {
       }
     }
     return earlier;
+  }
+
+  /** Gives existing topics the temporary settings, unless an interrupted restore has done so. */
+  private void keepRecordsOf(List<String> topics, Map<String, String> keeping) {
+    Map<String, Map<String, String>> former = new HashMap<>();
+    List<ConfigResource> changed = new ArrayList<>();
+    settings(topics)
+        .forEach(
+            (topic, config) -> {
+              if (!isKept(config, keeping)) {
+                changed.add(topic);
+                former.put(
+                    topic.name(),
+                    config.entries().stream()
+                        .filter(
+                            entry ->
+                                entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                                    && keeping.containsKey(entry.name()))
+                        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
+              }
+            });
+    if (changed.isEmpty() && existing.isEmpty()) {
+      return;
+    }
+    former.keySet().removeAll(existing.keySet());
+    existing.putAll(former);
+    List<AlterConfigOp> changes =
+        keeping.entrySet().stream()
+            .map(
+                setting ->
+                    new AlterConfigOp(
+                        new ConfigEntry(setting.getKey(), setting.getValue()),
+                        AlterConfigOp.OpType.SET))
+            .toList();
+    marker.change(
+        former,
+        () ->
+            changed.forEach(
+                topic ->
+                    AdminCalls.of(
+                        "settings of " + topic.name() + " can't be changed",
+                        admin.incrementalAlterConfigs(Map.of(topic, changes)).all())));
   }
 
   /**
@@ -156,7 +213,7 @@ final class TopicRestorer {
   }
 
   private String markerTopic() {
-    return RESTORE_MARKER + moment.id();
+    return marker.name();
   }
 
   private static void requireEmpty(Set<String> markerTopics, Map<TopicPartition, Long> written) {
@@ -198,8 +255,11 @@ final class TopicRestorer {
   }
 
   private int copies(Topic topic) {
-    int brokers = AdminCalls.of("brokers can't be listed", admin.describeCluster().nodes()).size();
-    return Math.min(topic.copies(), brokers);
+    return Math.min(topic.copies(), brokers());
+  }
+
+  private int brokers() {
+    return AdminCalls.of("brokers can't be listed", admin.describeCluster().nodes()).size();
   }
 
   private void make(NewTopic topic) {
@@ -207,7 +267,7 @@ final class TopicRestorer {
       AdminCalls.of(admin.createTopics(List.of(topic)).all());
     } catch (ExecutionException e) {
       // The client repeats the request if the response is lost, so an existing empty topic is
-      // accepted. The marker topic is always empty, so an existing one can belong to a parallel
+      // accepted. A new marker topic is always empty, so an existing one can belong to a parallel
       // restore.
       if (!(e.getCause() instanceof TopicExistsException)
           || topic.name().equals(markerTopic())
@@ -246,12 +306,16 @@ final class TopicRestorer {
   }
 
   /**
-   * Replaces the temporary topic settings by those of the backup, after all records are restored.
-   * Returns notes on the differences.
+   * Replaces the temporary topic settings by those of the backup, or by those that a topic had
+   * before, after all records are restored. Returns notes on the differences.
    */
   List<String> applyFinalSettings() {
     ConfigResource mark = new ConfigResource(ConfigResource.Type.TOPIC, markerTopic());
-    Map<ConfigResource, Config> settings = settings();
+    Map<ConfigResource, Config> settings =
+        settings(
+            Stream.concat(Stream.of(markerTopic()), moment.topics().stream().map(Topic::name))
+                .toList());
+    Config broker = AclRestorer.configOfAnyBroker(admin);
     Set<String> known =
         settings.getOrDefault(mark, new Config(List.of())).entries().stream()
             .map(ConfigEntry::name)
@@ -259,9 +323,24 @@ final class TopicRestorer {
     Map<String, String> keeping = keeping();
     for (Topic topic : moment.topics()) {
       ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
-      if (isKept(settings.getOrDefault(resource, new Config(List.of())), keeping)) {
+      Map<String, String> former = existing.get(topic.name());
+      if (former != null) {
+        set(
+            resource,
+            keeping.keySet().stream()
+                .map(
+                    key ->
+                        new AlterConfigOp(
+                            new ConfigEntry(key, former.getOrDefault(key, "")),
+                            former.containsKey(key)
+                                ? AlterConfigOp.OpType.SET
+                                : AlterConfigOp.OpType.DELETE))
+                .toList(),
+            keeping.keySet());
+        noteAge(topic.name(), former, broker);
+      } else if (isKept(settings.getOrDefault(resource, new Config(List.of())), keeping)) {
         set(resource, changes(topic, known, keeping.keySet()), keeping.keySet());
-        noteAge(topic, settings.getOrDefault(mark, new Config(List.of())));
+        noteAge(topic.name(), topic.settings(), broker);
       }
     }
     return notes;
@@ -278,23 +357,38 @@ final class TopicRestorer {
    * Adds a note if the restored records are older than the topic's retention, since they keep their
    * timestamps.
    *
-   * @param usual the settings of a topic without its own settings
+   * @param own the settings of the topic
+   * @param broker the settings of a broker
    */
-  private void noteAge(Topic topic, Config usual) {
-    String policy = setting("cleanup.policy", topic, usual).orElse("");
-    long retention = setting("retention.ms", topic, usual).map(Long::parseLong).orElse(-1L);
+  private void noteAge(String topic, Map<String, String> own, Config broker) {
+    String policy =
+        own.getOrDefault("cleanup.policy", setting("log.cleanup.policy", broker).orElse(""));
+    long retention =
+        Optional.ofNullable(own.get("retention.ms"))
+            .or(() -> setting("log.retention.ms", broker))
+            .map(Long::parseLong)
+            .or(
+                () ->
+                    setting("log.retention.minutes", broker)
+                        .map(Long::parseLong)
+                        .map(TimeUnit.MINUTES::toMillis))
+            .or(
+                () ->
+                    setting("log.retention.hours", broker)
+                        .map(Long::parseLong)
+                        .map(TimeUnit.HOURS::toMillis))
+            .orElse(-1L);
     if (policy.contains("delete")
         && retention >= 0
         && Instant.parse(moment.at()).plusMillis(retention).isBefore(Instant.now())) {
       notes.add(
           "%s has a retention.ms of %d, and all of its records are older: brokers delete them soon, unless you increase it"
-              .formatted(topic.name(), retention));
+              .formatted(topic, retention));
     }
   }
 
-  private static Optional<String> setting(String key, Topic topic, Config usual) {
-    return Optional.ofNullable(topic.settings().get(key))
-        .or(() -> Optional.ofNullable(usual.get(key)).map(ConfigEntry::value));
+  private static Optional<String> setting(String key, Config config) {
+    return Optional.ofNullable(config.get(key)).map(ConfigEntry::value);
   }
 
   /**
@@ -354,9 +448,7 @@ final class TopicRestorer {
     }
   }
 
-  private Map<ConfigResource, Config> settings() {
-    Set<String> names = new HashSet<>(Set.of(markerTopic()));
-    moment.topics().forEach(topic -> names.add(topic.name()));
+  private Map<ConfigResource, Config> settings(List<String> names) {
     return AdminCalls.ofNewTopics(
         "settings of topics can't be read",
         () ->

@@ -1,6 +1,7 @@
 package dev.slipway.core.backup;
 
 import dev.slipway.core.loading.ProviderSearch;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.MissingProviderException;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -26,6 +27,16 @@ public interface BackupProvider {
    * {@link #backup}.
    */
   Restore restore(String cluster, Map<String, Object> clientSettings);
+
+  /** Returns a backup that records which users the specification of the cluster has. */
+  default Backup backup(ClusterPlan plan, Map<String, Object> clientSettings) {
+    return backup(plan.name(), clientSettings);
+  }
+
+  /** Returns a restore that leaves the permissions of a secured cluster to its specification. */
+  default Restore restore(ClusterPlan plan, Map<String, Object> clientSettings) {
+    return restore(plan.name(), clientSettings);
+  }
 
   /**
    * Returns the provider from the class loader of Slipway, otherwise from the context class loader

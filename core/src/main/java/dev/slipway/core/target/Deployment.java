@@ -187,7 +187,7 @@ public interface Deployment extends AutoCloseable {
    */
   @CheckReturnValue
   default Backup backup() {
-    return BackupProvider.load().backup(plan().name(), clientSettings());
+    return BackupProvider.load().backup(plan(), clientSettings());
   }
 
   /**
@@ -199,7 +199,7 @@ public interface Deployment extends AutoCloseable {
    */
   @CheckReturnValue
   default Restore restore() {
-    return BackupProvider.load().restore(plan().name(), clientSettings());
+    return BackupProvider.load().restore(plan(), clientSettings());
   }
 
   /**

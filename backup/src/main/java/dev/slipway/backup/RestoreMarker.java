@@ -1,0 +1,139 @@
+package dev.slipway.backup;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.BackupException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.record.TimestampType;
+
+/**
+ * The topic that exists during a restore. Its name has the id of the backup, and its records have
+ * the settings that existing topics get back at the end.
+ */
+record RestoreMarker(
+    String name, Admin admin, Consumer<byte[], byte[]> consumer, BackupClientFactory clients) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
+
+  /** Returns the stored settings by topic. */
+  Map<String, Map<String, String>> read() {
+    Map<String, Map<String, String>> settings = new HashMap<>();
+    List<TopicPartition> first = List.of(new TopicPartition(name, 0));
+    PartitionReader reader =
+        new PartitionReader(consumer, consumer.beginningOffsets(first), consumer.endOffsets(first));
+    for (var next = reader.next(); !next.isEmpty(); next = reader.next()) {
+      next.values().stream()
+          .flatMap(List::stream)
+          .filter(record -> record.key() != null)
+          .forEach(
+              record ->
+                  settings.put(
+                      new String(record.key(), StandardCharsets.UTF_8), parse(record.value())));
+    }
+    return settings;
+  }
+
+  private Map<String, String> parse(byte[] json) {
+    try {
+      return JSON.readValue(json, new TypeReference<TreeMap<String, String>>() {});
+    } catch (IOException e) {
+      throw new BackupException(name + " has a record that no restore has written", e);
+    }
+  }
+
+  /**
+   * Stores the settings of topics, changes them, and returns when the brokers apply the change.
+   *
+   * <p>No request shows that. But a broker applies changes in order, and the timestamps of records
+   * show when it applies a later one of this topic, which has a partition for each broker.
+   */
+  void change(Map<String, Map<String, String>> former, Runnable change) {
+    Producer<byte[], byte[]> producer = clients.producer(0);
+    try {
+      awaitTimestamps(producer, TimestampType.CREATE_TIME);
+      List<Future<RecordMetadata>> sent = new ArrayList<>();
+      former.forEach(
+          (topic, settings) ->
+              sent.add(
+                  producer.send(
+                      new ProducerRecord<>(
+                          name,
+                          0,
+                          topic.getBytes(StandardCharsets.UTF_8),
+                          JSON.valueToTree(settings)
+                              .toString()
+                              .getBytes(StandardCharsets.UTF_8)))));
+      sent.forEach(this::await);
+      change.run();
+      awaitTimestamps(producer, TimestampType.LOG_APPEND_TIME);
+    } finally {
+      producer.close(Duration.ZERO);
+    }
+  }
+
+  private void awaitTimestamps(Producer<byte[], byte[]> producer, TimestampType type) {
+    AdminCalls.ofNewTopics(
+        "settings of " + name + " can't be changed",
+        () ->
+            admin
+                .incrementalAlterConfigs(
+                    Map.of(
+                        new ConfigResource(ConfigResource.Type.TOPIC, name),
+                        List.of(
+                            new AlterConfigOp(
+                                new ConfigEntry("message.timestamp.type", type.name),
+                                AlterConfigOp.OpType.SET))))
+                .all());
+    TimeLimit limit = TimeLimit.in(LIMIT);
+    long own = Instant.now().minus(LIMIT).toEpochMilli();
+    for (PartitionInfo partition : producer.partitionsFor(name)) {
+      while ((await(
+                      producer.send(
+                          new ProducerRecord<>(
+                              name, partition.partition(), own, null, new byte[0])))
+                  .timestamp()
+              == own)
+          != (type == TimestampType.CREATE_TIME)) {
+        if (!limit.sleep(CHECK_INTERVAL)) {
+          throw new BackupException(
+              "brokers don't apply the settings of topics within "
+                  + LIMIT
+                  + "; restore again to continue");
+        }
+      }
+    }
+  }
+
+  private RecordMetadata await(Future<RecordMetadata> sent) {
+    try {
+      return sent.get();
+    } catch (ExecutionException e) {
+      throw new BackupException(name + " can't be written: " + e.getCause(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new BackupException("interrupted; repeat the call to continue", e);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.slipway.backup;
+
+import dev.slipway.backup.ClusterSnapshot.Acl;
+import dev.slipway.backup.ClusterSnapshot.Quota;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.UserPlan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+
+/**
+ * The ACLs and quotas of a backup that a cluster gets. A secured one gets only those of users that
+ * no specification manages: its own may have withdrawn the others.
+ */
+record RestoredPermissions(ClusterSnapshot moment, Optional<SecurityPlan> security) {
+  private static final String USER = "User:";
+  private static final int MOST_NAMES = 20;
+
+  List<Acl> acls() {
+    Predicate<String> isRestored = isRestored();
+    return moment.rights().stream()
+        .filter(acl -> isRestored.test(acl.principal()) || isDeniedToAll(acl))
+        .toList();
+  }
+
+  /** Checks whether an ACL limits what the restored ones allow. */
+  private boolean isDeniedToAll(Acl acl) {
+    return acl.principal().equals(USER + "*")
+        && acl.permission().equals("DENY")
+        && security.filter(plan -> plan.spec().deleteOtherUsers()).isEmpty();
+  }
+
+  List<Quota> quotas() {
+    Predicate<String> isRestored = isRestored();
+    return moment.quotas().stream().filter(quota -> principal(quota).allMatch(isRestored)).toList();
+  }
+
+  private static Stream<String> principal(Quota quota) {
+    return Stream.ofNullable(quota.entity().get(ClientQuotaEntity.USER))
+        .filter(user -> !user.isEmpty())
+        .map(user -> USER + user);
+  }
+
+  private Predicate<String> isRestored() {
+    List<String> specified = moment.specifiedUsers();
+    if (security.isEmpty()) {
+      return principal -> true;
+    }
+    if (specified == null || security.get().spec().deleteOtherUsers()) {
+      return principal -> false;
+    }
+    Set<String> managed =
+        Stream.of(specified, security.get().principals(), List.of(UserPlan.ANONYMOUS, "*"))
+            .flatMap(Collection::stream)
+            .map(user -> USER + user)
+            .collect(Collectors.toSet());
+    return principal -> !managed.contains(principal);
+  }
+
+  /**
+   * Returns notes on the principals that are restored into a secured cluster, and on the others.
+   */
+  List<String> notes() {
+    if (security.isEmpty()) {
+      return List.of();
+    }
+    Map<Boolean, List<String>> principals =
+        Stream.concat(
+                moment.rights().stream().map(Acl::principal),
+                moment.quotas().stream().flatMap(RestoredPermissions::principal))
+            .distinct()
+            .sorted()
+            .collect(Collectors.partitioningBy(isRestored()));
+    return Stream.concat(
+            note(
+                "ACLs and quotas: without those of %s, since the specification decides on them"
+                    + (moment.specifiedUsers() == null
+                        ? "; this backup doesn't record which users were specified"
+                        : ""),
+                principals.getOrDefault(false, List.of())),
+            note(
+                "ACLs and quotas: with those of %s, which no specification has",
+                principals.getOrDefault(true, List.of())))
+        .toList();
+  }
+
+  private static Stream<String> note(String text, List<String> principals) {
+    String names =
+        principals.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
+            + (principals.size() > MOST_NAMES
+                ? " and " + (principals.size() - MOST_NAMES) + " more"
+                : "");
+    return principals.isEmpty() ? Stream.of() : Stream.of(text.replace("%s", names));
+  }
+}

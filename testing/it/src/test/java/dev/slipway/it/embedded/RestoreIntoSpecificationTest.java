@@ -1,0 +1,159 @@
+package dev.slipway.it.embedded;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.backup.Restore;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.embedded.EmbeddedDeployment;
+import dev.slipway.embedded.EmbeddedTarget;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests restores into clusters whose specification has topics and users. */
+@Tag("thorough")
+class RestoreIntoSpecificationTest {
+
+  private static final Map<String, Map<String, String>> TOPICS =
+      Map.of(
+          "appended", Map.of("message.timestamp.type", "LogAppendTime"),
+          "recent", Map.of("message.timestamp.before.max.ms", "1000"),
+          "small", Map.of("max.message.bytes", "100"),
+          "compacted", Map.of("cleanup.policy", "compact"),
+          "expired", Map.of("retention.ms", "1", "segment.ms", "1000000"));
+
+  private final EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void treatsSpecifiedTopicsLikeOthersAfterInterruption(boolean kraft, @TempDir Path folder)
+      throws Exception {
+    long old = Instant.now().minus(Duration.ofHours(2)).toEpochMilli();
+    try (EmbeddedDeployment kafka =
+            cluster("source")
+                .kraft()
+                .kafka(brokers -> TOPICS.keySet().forEach(brokers.brokers(1)::topic))
+                .deployTo(target);
+        KafkaProducer<String, String> producer =
+            Clients.producer(kafka.bootstrapServers(), Map.of())) {
+      for (String topic : TOPICS.keySet()) {
+        producer
+            .send(new ProducerRecord<>(topic, 0, old, null, UUID.randomUUID() + "tea".repeat(100)))
+            .get();
+      }
+      kafka.backup().to(folder);
+    }
+
+    try (EmbeddedDeployment kafka =
+            (kraft ? cluster("specified").kraft(1) : cluster("specified").zookeeper(1))
+                .kafka(
+                    brokers -> {
+                      brokers
+                          .brokers(2)
+                          .setting("log.initial.task.delay.ms", "86400000")
+                          .setting("log.cleaner.enable", "false");
+                      TOPICS.forEach(
+                          (name, settings) ->
+                              brokers.topic(name, topic -> settings.forEach(topic::setting)));
+                    })
+                .deployTo(target);
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      Restore interrupted =
+          kafka
+              .restore()
+              .progress(
+                  progress -> {
+                    throw new IllegalCallerException("interrupted");
+                  });
+      assertThatThrownBy(() -> interrupted.from(folder)).isInstanceOf(IllegalCallerException.class);
+
+      List<String> notes = kafka.restore().from(folder).notes();
+
+      assertThat(notes)
+          .filteredOn(note -> note.contains("retention.ms"))
+          .singleElement()
+          .asString()
+          .startsWith("expired has a retention.ms of 1,");
+      try (KafkaConsumer<String, String> consumer =
+          Clients.consumer(kafka.bootstrapServers(), "reader")) {
+        for (String topic : TOPICS.keySet()) {
+          consumer.assign(List.of(new TopicPartition(topic, 0)));
+          assertThat(consumer.poll(Until.LIMIT))
+              .extracting(ConsumerRecord::timestamp)
+              .as(topic)
+              .containsExactly(old);
+          Until.met(() -> ownSettings(admin, topic).equals(TOPICS.get(topic)));
+        }
+      }
+    }
+  }
+
+  private static Map<String, String> ownSettings(Admin admin, String topic) throws Exception {
+    return admin
+        .describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic)))
+        .all()
+        .get()
+        .values()
+        .stream()
+        .flatMap(config -> config.entries().stream())
+        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+  }
+
+  @Test
+  void bringsBackNoWithdrawnPermission(@TempDir Path folder) throws Exception {
+    ClusterSpec strict =
+        cluster("strict")
+            .kraft()
+            .kafka(brokers -> brokers.brokers(1).topic("payments").topic("salaries"))
+            .secured(security -> security.user("billing", user -> user.produce("payments")))
+            .build();
+    try (EmbeddedDeployment kafka =
+        cluster(strict)
+            .secured(
+                security ->
+                    security
+                        .listener("client", Authentication.NONE)
+                        .user("billing", user -> user.produce("*").requestPercentage(50))
+                        .user("intern", user -> user.consume("*"))
+                        .user(
+                            "former", user -> user.authentication(Authentication.NONE).admin(true)))
+            .deployTo(target)) {
+      SecuredClusters.allowAll(kafka, "foreign");
+      SecuredClusters.allowAll(kafka, "*");
+      kafka.backup().to(folder);
+    }
+
+    try (EmbeddedDeployment kafka = target.deploy(strict)) {
+      assertThat(kafka.restore().from(folder).notes().toString())
+          .contains(
+              "without those of User:*, User:ANONYMOUS, User:billing, User:intern,",
+              "with those of User:foreign,");
+
+      Until.met(() -> SecuredClusters.principals(kafka).contains("User:foreign"));
+      assertThat(SecuredClusters.principals(kafka)).containsOnly("User:billing", "User:foreign");
+      assertThat(SecuredClusters.quotas(kafka)).isEmpty();
+      SecuredClusters.assertWritesOnly("payments", kafka.clientSettingsAs("billing"));
+    }
+  }
+}
