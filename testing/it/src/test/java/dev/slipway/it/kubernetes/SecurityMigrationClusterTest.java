@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that a running plaintext cluster becomes a secured one and back, while a client writes. */
 @Tag("cluster")
-@Tag("part-migrations")
+@Tag("part-security")
 @Tag("beside-mesh")
 @Order(5)
 class SecurityMigrationClusterTest {
