@@ -92,6 +92,7 @@ class DurationsTest {
             // Called by verify with the rest of its own limit.
             "Access.plaintext",
             "BrokerQuestion.advertised",
+            "BrokerQuestion.ownSettings",
             "BrokerQuestion.whoAnswers",
             // Settings of Prometheus, which the DurationsTest of the module monitoring tests.
             "Builder.alertAfter",
@@ -111,6 +112,7 @@ class DurationsTest {
             "ClusterAdmin.finishUpgrade",
             "ClusterAdmin.forgetOwnSettings",
             "ClusterAdmin.forgetTopicSettings",
+            "ClusterAdmin.resetTopicSettings",
             "ClusterAdmin.prepareProbes",
             "ClusterVerifier.verify",
             // Needs a cluster without ZooKeeper, so KraftTest tests it.
