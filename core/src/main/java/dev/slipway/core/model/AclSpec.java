@@ -119,6 +119,15 @@ public abstract class AclSpec {
     return ImmutableAclSpec.builder();
   }
 
+  /**
+   * Returns a builder that starts with the content of this value. Attributes that are set replace
+   * the existing ones. Operations are added.
+   */
+  @CheckReturnValue
+  public Builder toBuilder() {
+    return CopyBuilder.of(this, builder());
+  }
+
   @Override
   public String toString() {
     return SpecPrinter.of("AclSpec")

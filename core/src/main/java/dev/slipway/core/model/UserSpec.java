@@ -29,15 +29,14 @@ public abstract class UserSpec {
   @Format(TextFormat.USER_NAME) public abstract String name();
 
   /**
-   * The topics to which the user may write. It may also create them, and read their settings. If
-   * unspecified, none.
+   * The topics to which the user may write. It may also create them. If unspecified, none.
    *
    * @see <a href="https://kafka.apache.org/39/documentation.html#operations_in_kafka">Kafka:
    *     operations</a>
    */
   @Format(TextFormat.TOPIC_PATTERN) public abstract List<String> produces();
 
-  /** The topics that the user may read, with their settings. If unspecified, none. */
+  /** The topics that the user may read. If unspecified, none. */
   @Format(TextFormat.TOPIC_PATTERN) public abstract List<String> consumes();
 
   /** The consumer groups that the user may join. If unspecified, none. */

@@ -64,8 +64,7 @@ public record AclPlan(
     user.consumes().forEach(topic -> entries.add(of(user, TOPIC, topic, "READ")));
     user.groups().forEach(group -> entries.add(of(user, GROUP, group, "READ")));
     user.transactionalIds().forEach(id -> entries.add(of(user, TRANSACTIONAL_ID, id, "WRITE")));
-    Stream.concat(user.produces().stream(), user.consumes().stream())
-        .forEach(topic -> entries.add(of(user, TOPIC, topic, "DESCRIBE_CONFIGS")));
+
     for (String application : user.streamsApplications()) {
       entries.add(of(user, TOPIC, application + "-*", "ALL"));
       entries.add(of(user, GROUP, application, "ALL"));

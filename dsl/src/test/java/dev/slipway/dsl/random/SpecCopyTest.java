@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
@@ -66,6 +67,10 @@ class SpecCopyTest {
                         .consume("orders")
                         .group("checkout")
                         .transactionalId("checkout-*")
+                        .acl(acl -> acl.topic("pay*").allow(AclSpec.Operation.DELETE))
+                        .acl(
+                            acl ->
+                                acl.group("audit").deny(AclSpec.Operation.READ).host("192.0.2.1"))
                         .admin(true)
                         .authentication(Authentication.MUTUAL_TLS)
                         .producerByteRate(new DataSize(1024))

@@ -77,6 +77,7 @@ class LimitedUsersTest {
                             "jane@example.com",
                             user ->
                                 user.produce("pay*")
+                                    .acl(acl -> acl.topic("pay*").allow(Operation.DESCRIBE_CONFIGS))
                                     .acl(
                                         acl ->
                                             acl.topic("pay-secret")
@@ -94,7 +95,10 @@ class LimitedUsersTest {
                                     .acl(
                                         acl ->
                                             acl.topic("invoices")
-                                                .allow(Operation.ALTER, Operation.ALTER_CONFIGS))))
+                                                .allow(
+                                                    Operation.DESCRIBE_CONFIGS,
+                                                    Operation.ALTER,
+                                                    Operation.ALTER_CONFIGS))))
             .deployTo(EmbeddedTarget.create().readyWithin(Until.LIMIT));
   }
 
