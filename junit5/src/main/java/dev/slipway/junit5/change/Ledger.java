@@ -121,6 +121,10 @@ public final class Ledger implements AutoCloseable {
     config.put("acks", "all");
     config.put("linger.ms", (int) LINGER.toMillis());
     config.put("enable.idempotence", true);
+    // A leader without records of this producer accepts any sequence number. If it refuses one
+    // batch
+    // and accepts the next, it refuses the former forever as out of order (KAFKA-14359).
+    config.put("max.in.flight.requests.per.connection", 1);
     config.put("delivery.timeout.ms", (int) PATIENCE.toMillis());
     config.put("max.block.ms", PATIENCE.toMillis());
     if (ProducerConfig.configNames().contains(RECOVERY)) {

@@ -54,6 +54,9 @@ final class Traffic implements AutoCloseable {
                 "all",
                 "enable.idempotence",
                 true,
+                // With more, a new leader can refuse the first batch forever (KAFKA-14359).
+                "max.in.flight.requests.per.connection",
+                1,
                 "delivery.timeout.ms",
                 (int) Until.LIMIT.toMillis(),
                 "request.timeout.ms",
