@@ -68,7 +68,7 @@ final class KafkaBackup implements Backup {
       Optional<ClusterSnapshot> begun = files.moment();
       ClusterSnapshot moment = moment(files, begun, snapshotReader);
       PartitionReader nothing = new PartitionReader(consumer, Map.of(), Map.of());
-      return new RecordExporter(files, moment, snapshotReader, nothing, listener)
+      return new RecordExporter(files, moment, snapshotReader.topics(), nothing, listener)
           .run(begun.isPresent());
     }
   }

@@ -26,7 +26,7 @@ final class RecordExporter {
 
   private final BackupFiles files;
   private final ClusterSnapshot moment;
-  private final ClusterSnapshotReader snapshotReader;
+  private final TopicReader topicReader;
   private final List<RecordFile> parts;
   private final ProgressReporter progress;
   private final Set<String> notes = new TreeSet<>();
@@ -43,13 +43,13 @@ final class RecordExporter {
   RecordExporter(
       BackupFiles files,
       ClusterSnapshot moment,
-      ClusterSnapshotReader snapshotReader,
+      TopicReader topicReader,
       PartitionReader nothing,
       Consumer<BackupProgress> listener)
       throws IOException {
     this.files = files;
     this.moment = moment;
-    this.snapshotReader = snapshotReader;
+    this.topicReader = topicReader;
     this.parts = new ArrayList<>(files.parts());
     this.reader = nothing;
     this.later = left(moment.ends());
@@ -122,7 +122,7 @@ final class RecordExporter {
   }
 
   private List<String> noteRecreatedTopics() {
-    List<String> anew = snapshotReader.recreatedSince(moment);
+    List<String> anew = topicReader.recreatedSince(moment);
     for (String topic : anew) {
       notes.add(
           topic
@@ -143,7 +143,7 @@ final class RecordExporter {
     int there;
     do {
       there = parts.size();
-      Map<String, TopicDescription> topics = snapshotReader.described();
+      Map<String, TopicDescription> topics = topicReader.described();
       read.keySet()
           .removeIf(
               partition ->

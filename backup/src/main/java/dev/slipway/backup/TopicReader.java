@@ -1,0 +1,347 @@
+package dev.slipway.backup;
+
+import dev.slipway.backup.ClusterSnapshot.Range;
+import dev.slipway.backup.ClusterSnapshot.Topic;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.BackupException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** Reads the topics of a cluster while clients may create and delete them. */
+final class TopicReader {
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final int PATIENCE = (int) Duration.ofSeconds(30).toMillis();
+  private static final ListOffsetsOptions COMMITTED =
+      new ListOffsetsOptions(IsolationLevel.READ_COMMITTED).timeoutMs(PATIENCE);
+  private static final ListOffsetsOptions UNCOMMITTED =
+      new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED).timeoutMs(PATIENCE);
+
+  /**
+   * The time after which an empty list of topics is accepted. A broker that has just started
+   * returns no topics at first.
+   */
+  private static final Duration STARTED = Duration.ofSeconds(2);
+
+  private static final Duration RETRY_LIMIT = Duration.ofSeconds(10);
+
+  /**
+   * The settings that control the deletion of records. If the brokers set a default, the backup
+   * stores it as the topic's own setting. Otherwise brokers with different defaults could delete
+   * records after a restore.
+   */
+  private static final Set<String> KEEPING =
+      Set.of("cleanup.policy", "delete.retention.ms", "retention.bytes", "retention.ms");
+
+  private final Admin admin;
+  private final List<String> notes;
+
+  /**
+   * Creates a reader.
+   *
+   * @param notes receives notes on what can't be read
+   */
+  TopicReader(Admin admin, List<String> notes) {
+    this.admin = admin;
+    this.notes = notes;
+  }
+
+  /**
+   * Returns the names of all topics, except Kafka's internal topics and the probe topic, which are
+   * created again when needed.
+   */
+  List<String> names() {
+    return listed().stream()
+        .filter(topic -> !topic.isInternal())
+        .map(TopicListing::name)
+        .filter(name -> !name.equals(ClusterPlan.PROBE_TOPIC))
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the topics that were deleted and created again since the snapshot. */
+  List<String> recreatedSince(ClusterSnapshot then) {
+    Map<String, String> before = new HashMap<>();
+    then.topics().forEach(topic -> before.put(topic.name(), topic.id()));
+    return listed().stream()
+        .filter(topic -> before.get(topic.name()) != null)
+        .filter(topic -> !topic.topicId().toString().equals(before.get(topic.name())))
+        .map(TopicListing::name)
+        .sorted()
+        .toList();
+  }
+
+  private Collection<TopicListing> listed() {
+    TimeLimit limit = TimeLimit.in(STARTED);
+    while (true) {
+      Collection<TopicListing> listed =
+          AdminCalls.of(
+              "topics can't be listed",
+              admin.listTopics(new ListTopicsOptions().listInternal(true)).listings());
+      if (!listed.isEmpty() || limit.passed()) {
+        return listed;
+      }
+      limit.sleep(CHECK_INTERVAL);
+    }
+  }
+
+  /** Describes all topics, except Kafka's internal topics and the probe topic. */
+  Map<String, TopicDescription> described() {
+    Map<String, TopicDescription> described = new TreeMap<>();
+    TimeLimit limit = TimeLimit.in(RETRY_LIMIT);
+    Set<String> unknown = describe(names(), described);
+    while (!unknown.isEmpty()) {
+      // The topic was deleted after it was listed, or the broker does not have it yet.
+      if (limit.passed()) {
+        throw new BackupException("topics can't be described: no broker has " + unknown);
+      }
+      limit.sleep(CHECK_INTERVAL);
+      unknown.retainAll(names());
+      unknown = describe(unknown, described);
+    }
+    return described;
+  }
+
+  /** Describes topics, and returns those that the broker does not have. */
+  private Set<String> describe(Collection<String> topics, Map<String, TopicDescription> described) {
+    Set<String> unknown = new TreeSet<>();
+    admin
+        .describeTopics(topics)
+        .topicNameValues()
+        .forEach(
+            (topic, answer) -> {
+              try {
+                described.put(topic, AdminCalls.of(answer));
+              } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                  throw new BackupException(topic + " can't be described: " + e.getCause(), e);
+                }
+                unknown.add(topic);
+              }
+            });
+    return unknown;
+  }
+
+  /** Reads the settings and the ranges of offsets of all topics. */
+  List<Topic> topics() {
+    Map<String, TopicDescription> described = described();
+    described.keySet().removeIf(name -> name.startsWith(TopicRestorer.RESTORE_MARKER));
+    Map<TopicPartition, PartitionReassignment> moves = moves();
+    Map<String, Map<String, String>> settings = settings(described);
+    Map<TopicPartition, Long> firsts = offsets(described, OffsetSpec.earliest(), COMMITTED);
+    Map<TopicPartition, Long> all = offsets(described, OffsetSpec.latest(), UNCOMMITTED);
+    Map<TopicPartition, Long> ends = offsets(described, OffsetSpec.latest(), COMMITTED);
+    ends.forEach(
+        (partition, end) -> {
+          long more = all.getOrDefault(partition, end) - end;
+          if (more > 0) {
+            notes.add(
+                "%s: %d offsets from %d on, since a transaction was open"
+                    .formatted(partition, more, end));
+          }
+        });
+    return described.values().stream()
+        .map(
+            topic ->
+                new Topic(
+                    topic.name(),
+                    topic.topicId().toString(),
+                    replicationFactor(topic, moves),
+                    settings.getOrDefault(topic.name(), Map.of()),
+                    IntStream.range(0, topic.partitions().size())
+                        .mapToObj(number -> new TopicPartition(topic.name(), number))
+                        .map(
+                            each ->
+                                new Range(
+                                    firsts.getOrDefault(each, 0L), ends.getOrDefault(each, 0L)))
+                        .toList()))
+        .toList();
+  }
+
+  private Map<TopicPartition, PartitionReassignment> moves() {
+    try {
+      return AdminCalls.of(admin.listPartitionReassignments().reassignments());
+    } catch (ExecutionException e) {
+      notes.add("the replication factor of partitions that move, if any: " + e.getCause());
+      return Map.of();
+    }
+  }
+
+  /**
+   * Returns the number of replicas after a move, during which a partition has the old and the new
+   * ones.
+   */
+  private static int replicationFactor(
+      TopicDescription topic, Map<TopicPartition, PartitionReassignment> moves) {
+    PartitionReassignment move = moves.get(new TopicPartition(topic.name(), 0));
+    return move == null
+        ? topic.partitions().get(0).replicas().size()
+        : move.replicas().size() - move.removingReplicas().size();
+  }
+
+  /**
+   * Returns the end offsets of all partitions, and removes the topics that are deleted meanwhile.
+   */
+  Map<TopicPartition, Long> ends(Map<String, TopicDescription> topics) {
+    return offsets(topics, OffsetSpec.latest(), COMMITTED);
+  }
+
+  /**
+   * Reads the offsets of partitions. The exception names the partitions without a leader, which
+   * later requests would wait for in vain.
+   */
+  private Map<TopicPartition, Long> offsets(
+      Map<String, TopicDescription> topics, OffsetSpec which, ListOffsetsOptions of) {
+    List<TopicPartition> partitions =
+        topics.values().stream()
+            .flatMap(
+                topic ->
+                    topic.partitions().stream()
+                        .map(each -> new TopicPartition(topic.name(), each.partition())))
+            .toList();
+    Map<TopicPartition, Long> offsets = new TreeMap<>(PartitionNames.IN_ORDER);
+    Map<TopicPartition, Throwable> silent = new TreeMap<>(PartitionNames.IN_ORDER);
+    silent.putAll(
+        request(
+            topics,
+            partitions,
+            TopicPartition::topic,
+            missing ->
+                admin.listOffsets(
+                        missing.stream()
+                            .collect(Collectors.toMap(partition -> partition, partition -> which)),
+                        of)
+                    ::partitionResult,
+            (TopicPartition partition, ListOffsetsResult.ListOffsetsResultInfo result) ->
+                offsets.put(partition, result.offset())));
+    if (!silent.isEmpty()) {
+      throw new BackupException(
+          "offsets of partitions can't be read: "
+              + silent
+              + " (expected: a leader for each)\n  fix: start the brokers that have their replicas,"
+              + " or delete their topics");
+    }
+    offsets.keySet().removeIf(partition -> !topics.containsKey(partition.topic()));
+    return offsets;
+  }
+
+  /**
+   * Sends a request for parts of topics, and repeats it for those that a broker doesn't have yet.
+   * Topics that were deleted meanwhile are removed from the map.
+   *
+   * @return the errors of the other topics
+   */
+  private <K, V> Map<K, Throwable> request(
+      Map<String, TopicDescription> topics,
+      Collection<K> keys,
+      Function<K, String> topic,
+      Function<Collection<K>, Function<K, KafkaFuture<V>>> request,
+      BiConsumer<K, V> results) {
+    TimeLimit limit = TimeLimit.in(RETRY_LIMIT);
+    for (Collection<K> missing = keys; ; ) {
+      Function<K, KafkaFuture<V>> responses = request.apply(missing);
+      Map<K, Throwable> errors = new HashMap<>();
+      for (K key : missing) {
+        try {
+          results.accept(key, AdminCalls.of(responses.apply(key)));
+        } catch (ExecutionException e) {
+          errors.put(key, e.getCause());
+        }
+      }
+      if (!errors.isEmpty()) {
+        Map<String, Uuid> ids =
+            listed().stream().collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
+        errors.keySet().stream()
+            .map(topic)
+            .forEach(
+                name ->
+                    topics.computeIfPresent(
+                        name,
+                        (same, before) -> before.topicId().equals(ids.get(name)) ? before : null));
+        errors.keySet().removeIf(key -> !topics.containsKey(topic.apply(key)));
+      }
+      if (errors.isEmpty()
+          || !errors.values().stream().allMatch(UnknownTopicOrPartitionException.class::isInstance)
+          || !limit.sleep(CHECK_INTERVAL)) {
+        return errors;
+      }
+      missing = errors.keySet();
+    }
+  }
+
+  private Map<String, Map<String, String>> settings(Map<String, TopicDescription> topics) {
+    Map<String, Map<String, String>> settings = new TreeMap<>();
+    Map<ConfigResource, Throwable> errors =
+        request(
+            topics,
+            topics.keySet().stream()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList(),
+            ConfigResource::name,
+            missing -> {
+              Map<ConfigResource, KafkaFuture<Config>> responses =
+                  admin.describeConfigs(missing).values();
+              return topic -> Objects.requireNonNull(responses.get(topic));
+            },
+            (ConfigResource topic, Config config) ->
+                settings.put(
+                    topic.name(),
+                    own(
+                        config,
+                        entry ->
+                            entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
+                                || (KEEPING.contains(entry.name())
+                                    && entry.source() != ConfigSource.DEFAULT_CONFIG))));
+    if (!errors.isEmpty()) {
+      throw new BackupException(
+          "settings of topics can't be read: " + errors.values().iterator().next());
+    }
+    return settings;
+  }
+
+  /** Returns the selected settings, except those of a running reassignment. */
+  Map<String, String> own(Config config, Predicate<ConfigEntry> chosen) {
+    Map<String, String> own = new TreeMap<>();
+    for (ConfigEntry entry : config.entries()) {
+      if (!chosen.test(entry) || entry.name().endsWith(".throttled.replicas")) {
+        continue;
+      }
+      if (entry.value() == null) {
+        notes.add("the setting " + entry.name() + ", whose value Kafka doesn't return");
+      } else {
+        own.put(entry.name(), entry.value());
+      }
+    }
+    return own;
+  }
+}
