@@ -2,6 +2,7 @@ package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Acl;
 import dev.slipway.backup.ClusterSnapshot.Quota;
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import java.util.Collection;
@@ -80,6 +81,9 @@ record RestoredPermissions(ClusterSnapshot moment, Optional<SecurityPlan> securi
     return Stream.concat(
             note(
                 "ACLs and quotas: without those of %s, since the specification decides on them"
+                    + (moment.rights().stream().anyMatch(this::isDeniedToAll)
+                        ? "; what is denied to User:* stays denied"
+                        : "")
                     + (moment.specifiedUsers() == null
                         ? "; this backup doesn't record which users were specified"
                         : ""),
@@ -91,11 +95,8 @@ record RestoredPermissions(ClusterSnapshot moment, Optional<SecurityPlan> securi
   }
 
   private static Stream<String> note(String text, List<String> principals) {
-    String names =
-        principals.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
-            + (principals.size() > MOST_NAMES
-                ? " and " + (principals.size() - MOST_NAMES) + " more"
-                : "");
-    return principals.isEmpty() ? Stream.of() : Stream.of(text.replace("%s", names));
+    return principals.isEmpty()
+        ? Stream.of()
+        : Stream.of(text.replace("%s", ShortList.of(principals, MOST_NAMES)));
   }
 }

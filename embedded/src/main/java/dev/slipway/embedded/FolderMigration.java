@@ -7,6 +7,7 @@ import dev.slipway.core.migration.ZooKeeperMetadata;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
@@ -101,15 +102,16 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
       differences =
           quorums.metadata(options.limit(), options.discardsDifferences()).copyToZooKeeper();
     } catch (NotReadyException e) {
+      if (!isOfControllers(e)) {
+        throw e;
+      }
       if (!options.discardsDifferences() || Thread.currentThread().isInterrupted()) {
-        throw e.failures().isEmpty()
-            ? e
-            : new NotReadyException(
-                "Cluster '"
-                    + migration.deployed().name()
-                    + "': the metadata can't be compared for the rollback; discardMetadataDifferences() of the target goes on with that of ZooKeeper",
-                e.failures(),
-                e);
+        throw new NotReadyException(
+            "Cluster '"
+                + migration.deployed().name()
+                + "': the metadata can't be compared for the rollback; discardMetadataDifferences() of the target goes on with that of ZooKeeper",
+            e.failures(),
+            e);
       }
       differences = Optional.of("\n  - " + e.getMessage());
     }
@@ -124,6 +126,13 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
         throw failure(files, e);
       }
     }
+  }
+
+  /** Checks whether only controllers have failed, so that the rollback can go on without them. */
+  private boolean isOfControllers(NotReadyException failure) {
+    String prefix = migration.deployed().name() + "-" + NodeRole.CONTROLLER.word() + "-";
+    return !failure.failures().isEmpty()
+        && failure.failures().stream().allMatch(node -> node.node().startsWith(prefix));
   }
 
   Rehearsal rehearse() {

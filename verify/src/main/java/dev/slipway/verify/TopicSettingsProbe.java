@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.Access;
@@ -63,8 +64,7 @@ record TopicSettingsProbe(ClusterPlan plan, Access access, Door door, Queue<Stri
             NAME,
             "kafka",
             BrokerProbes.since(begin),
-            String.join("; ", wrong.subList(0, Math.min(MOST_NAMES, wrong.size())))
-                + (wrong.size() > MOST_NAMES ? "; " + (wrong.size() - MOST_NAMES) + " more" : ""),
+            ShortList.of(wrong, MOST_NAMES),
             "only the settings in the log of the controllers",
             "it has kept those of a deleted topic: set each to the value that you want, and then delete it if you like");
   }

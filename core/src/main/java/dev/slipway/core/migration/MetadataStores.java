@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -181,11 +182,12 @@ public record MetadataStores(
    * Copies to ZooKeeper what it lacks of the controllers' metadata, so that they can be removed.
    *
    * @return what differed, as lines that each begin with a line break; empty if the stores were
-   *     equal
+   *     equal, and the controllers go on writing their changes to ZooKeeper
    */
   public Optional<String> copyToZooKeeper() {
     Set<String> report = new LinkedHashSet<>();
     Set<Difference> before = new HashSet<>();
+    AtomicBoolean hasLagged = new AtomicBoolean();
     try {
       retrying(
           "the controllers can't be removed yet",
@@ -193,6 +195,7 @@ public record MetadataStores(
             Optional<StoreComparison> stores = compareForRollback();
             if (stores.isPresent()) {
               copy(stores.get(), before, report);
+              noteLag(stores.get(), hasLagged, report);
             }
             return true;
           });
@@ -246,6 +249,20 @@ public record MetadataStores(
       changes.write(client);
     }
     throw new IOException("the stores still differ" + StoreComparison.lines(open));
+  }
+
+  /**
+   * Reports controllers that don't write to ZooKeeper, since they can accept changes until they
+   * stop. Throws the first time, since a busy controller may only be late.
+   */
+  private static void noteLag(StoreComparison stores, AtomicBoolean hasLagged, Set<String> report)
+      throws IOException {
+    if (stores.lags()) {
+      if (!hasLagged.getAndSet(true)) {
+        throw new IOException("the controllers don't write to ZooKeeper");
+      }
+      report.add("not copied: later changes, since the controllers don't write to ZooKeeper");
+    }
   }
 
   private static boolean requireNone(List<Difference> differences) throws IOException {

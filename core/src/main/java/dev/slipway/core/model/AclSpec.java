@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.immutables.value.Value;
 
 /**
@@ -103,7 +102,7 @@ public abstract class AclSpec {
               + PrintableText.of(name())
               + ": no operation (expected: allow(...) or deny(...))");
     }
-    if (resource() == Resource.CLUSTER && !Set.of(CLUSTER, "*").contains(name())) {
+    if (resource() == Resource.CLUSTER && !name().equals(CLUSTER)) {
       throw new IllegalArgumentException(
           "ACL for the cluster: "
               + PrintableText.of(name())

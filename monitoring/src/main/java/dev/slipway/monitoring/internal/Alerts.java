@@ -177,7 +177,7 @@ final class Alerts {
                 + Duration.ofDays(7).toSeconds(),
             "warning",
             "the certificate of {{ $labels.owner }} has been due for a week",
-            "Deploy the cluster or renew its certificates, then restart the clients. verify() lists all that are due."));
+            "Deploy the cluster or renew its certificates, then restart the clients. verify() names the first five that are due, and counts the others."));
   }
 
   private void lag(List<Alert> alerts) {

@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.credential;
 
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
@@ -17,7 +18,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The end of a certificate's validity.
@@ -98,12 +98,7 @@ public record CertificateExpiry(String owner, Instant due, Instant end) {
   }
 
   private static String describe(List<CertificateExpiry> certificates) {
-    return certificates.stream()
-            .limit(MOST_NAMES)
-            .map(one -> one.owner + " until " + one.end)
-            .collect(Collectors.joining(", "))
-        + (certificates.size() > MOST_NAMES
-            ? " and " + (certificates.size() - MOST_NAMES) + " more"
-            : "");
+    return ShortList.of(
+        certificates.stream().map(one -> one.owner + " until " + one.end).toList(), MOST_NAMES);
   }
 }

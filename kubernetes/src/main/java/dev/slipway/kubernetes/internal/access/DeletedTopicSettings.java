@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +25,8 @@ public record DeletedTopicSettings(KubernetesAccess access) {
   /** Adds the deletion of such settings to the log of the controllers. */
   public void beforeStart(NodeRole role) {
     if (access.plan().usesKraft(role)) {
-      reset(TopicSettingsLog::atRisk);
+      // The controllers may be among the stopped nodes. The brokers are checked after their start.
+      reset(TopicSettingsLog::atRisk, LOG::debug);
     }
   }
 
@@ -52,11 +54,12 @@ public record DeletedTopicSettings(KubernetesAccess access) {
               found.values().removeIf(Set::isEmpty);
             }
             return found;
-          });
+          },
+          LOG::warn);
     }
   }
 
-  private void reset(Search search) {
+  private void reset(Search search, Consumer<String> ifUnreadable) {
     try {
       Map<String, Set<String>> settings = search.in(TopicSettingsLog.read(access.plan(), access));
       if (!settings.isEmpty()) {
@@ -65,7 +68,9 @@ public record DeletedTopicSettings(KubernetesAccess access) {
         }
       }
     } catch (IOException | KubernetesClientException e) {
-      LOG.debug("The settings of the topics of {} can't be read", access.plan().name(), e);
+      ifUnreadable.accept(
+          "Topics of %s aren't checked for the settings of deleted ones; verify() does that: %s"
+              .formatted(access.plan().name(), e.getMessage()));
     } catch (IllegalStateException e) {
       LOG.warn(
           "Topics of {} may get the settings of deleted ones: {}",

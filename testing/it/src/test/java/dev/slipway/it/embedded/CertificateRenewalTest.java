@@ -33,6 +33,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -177,6 +181,32 @@ class CertificateRenewalTest {
     try (EmbeddedDeployment kafka = target.dataIn(temp.resolve("first")).deploy(spec)) {
       kafka.renewCertificates();
     }
+
+    try (EmbeddedDeployment kafka =
+        target.dataIn(Files.move(temp.resolve("first"), temp.resolve("second"))).deploy(spec)) {
+      assertThat(kafka.verify(Until.LIMIT).failures()).isEmpty();
+    }
+  }
+
+  @Test
+  void deletesPathThatEarlierVersionHasStored(@TempDir Path temp) throws Exception {
+    ClusterSpec spec = cluster("stored").kraft().kafka(1).secured().build();
+    EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+    ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "0");
+    try (EmbeddedDeployment kafka = target.dataIn(temp.resolve("first")).deploy(spec);
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      ConfigEntry path =
+          new ConfigEntry(
+              "listener.name.client.ssl.keystore.location",
+              kafka.folder().resolve("tls/listener_client.pem").toString());
+      admin
+          .incrementalAlterConfigs(
+              Map.of(broker, List.of(new AlterConfigOp(path, AlterConfigOp.OpType.SET))))
+          .all()
+          .get();
+    }
+
+    target.dataIn(temp.resolve("first")).deploy(spec).close();
 
     try (EmbeddedDeployment kafka =
         target.dataIn(Files.move(temp.resolve("first"), temp.resolve("second"))).deploy(spec)) {

@@ -132,7 +132,20 @@ class MetadataDifferencesTest {
       assertThat(stores(kafka, Until.LIMIT).copyToZooKeeper().orElseThrow())
           .contains("copied: topics: late");
       stores(kafka, Until.LIMIT).awaitDualWrite();
+      // The stores are equal now, but the next change would be only in the controllers.
+      assertThat(stores(kafka, Until.LIMIT).copyToZooKeeper().orElseThrow())
+          .isEqualTo(
+              "\n  - not copied: later changes, since the controllers don't write to ZooKeeper");
     }
+    // A failure of ZooKeeper is no reason to give up the controllers.
+    Path damaged = folder.resolve("differing-zookeeper-0/data/version-2/log.7fffffffffffffff");
+    Files.writeString(damaged, "no log of transactions");
+    assertThatThrownBy(() -> target.discardMetadataDifferences().deploy(ZOOKEEPER))
+        .isInstanceOf(NotReadyException.class)
+        .hasMessageContaining("differing-zookeeper-0");
+    assertThat(folder).isDirectoryNotContaining(KEPT);
+    Files.delete(damaged);
+
     // Without the controllers, nothing but the copy can have completed ZooKeeper.
     Files.writeString(folder.resolve("differing-controller-0/data/meta.properties"), "version=7");
     assertThatThrownBy(() -> target.deploy(ZOOKEEPER))

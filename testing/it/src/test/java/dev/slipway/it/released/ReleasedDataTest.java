@@ -1,5 +1,6 @@
 package dev.slipway.it.released;
 
+import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
@@ -105,6 +106,23 @@ class ReleasedDataTest {
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(ReleasedSpecs.journal())) {
       assertThat(kafka.restore().from(Release.FIRST.resolve("backup")).records()).isEqualTo(3);
       checkData(kafka);
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Kafka deletes no topic there: KAFKA-1194")
+  void restoresNoPermissionIntoSecuredClusterIfBackupLacksSpecifiedUsers() throws Exception {
+    try (EmbeddedDeployment kafka =
+        cluster("secured").kraft().kafka(1).secured().deployTo(EmbeddedTarget.create())) {
+      assertThat(kafka.restore().from(Release.FIRST.resolve("backup")).notes())
+          .anyMatch(
+              note ->
+                  note.contains("without those of User:ann") && note.contains("doesn't record"));
+
+      assertThat(records(kafka)).hasSize(3);
+      assertThat(SecuredClusters.principals(kafka)).doesNotContain("User:ann");
+      assertThat(SecuredClusters.quotas(kafka)).isEmpty();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.slipway.core.planning.internal.check;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.NodeAddressType;
@@ -147,9 +148,7 @@ public final class AdvertisedChecks {
   }
 
   private static String listed(List<String> names) {
-    int shown = 3;
-    String first = String.join(", ", names.subList(0, Math.min(shown, names.size())));
-    return names.size() <= shown ? first : first + " and " + (names.size() - shown) + " more";
+    return ShortList.of(names, 3);
   }
 
   /** Checks the advertised host of one broker. */

@@ -1,0 +1,16 @@
+package dev.slipway.core.internal.text;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Names the first items of a list in a message, and counts the others. */
+public final class ShortList {
+  private ShortList() {}
+
+  /** Returns a text such as {@code a, b and 7 more}. */
+  public static String of(List<?> items, int most) {
+    String first =
+        items.stream().limit(most).map(String::valueOf).collect(Collectors.joining(", "));
+    return items.size() > most ? first + " and " + (items.size() - most) + " more" : first;
+  }
+}

@@ -1,0 +1,9 @@
+/** Parts of messages. */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.backup.*", "dev.slipway.verify.*"})
+@NullMarked
+package dev.slipway.core.internal.text;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;
