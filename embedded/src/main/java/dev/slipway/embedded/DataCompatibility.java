@@ -6,7 +6,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MetadataQuorum;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,7 @@ record DataCompatibility(ClusterSpec left) {
     if (!next.name().equals(left.name())) {
       obstacles.add("name: " + next.name() + " (expected: " + left.name() + ")");
     }
-    if (!KraftMigration.mayFollow(left, next) && !skipsBrokerRollback(next)) {
+    if (!KraftMigration.mayFollow(left, next) && !KraftMigration.skipsBrokerRollback(left, next)) {
       obstacles.add(
           "migration: in another phase (expected: no other deployment of the folder meanwhile)");
     } else if (left.migration().isEmpty() && !keepers(next).equals(keepers(left))) {
@@ -69,11 +68,5 @@ record DataCompatibility(ClusterSpec left) {
     return quorum instanceof CombinedKraft
         ? spec.kafka().brokers() + " brokers"
         : quorum.toString();
-  }
-
-  /** Checks whether brokers in KRaft mode return to ZooKeeper, which they all do at once here. */
-  private boolean skipsBrokerRollback(ClusterSpec next) {
-    return MigrationSpec.phaseOf(left).equals(Optional.of(MigrationSpec.Phase.KRAFT_BROKERS))
-        && MigrationSpec.phaseOf(next).equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL));
   }
 }

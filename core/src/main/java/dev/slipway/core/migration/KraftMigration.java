@@ -169,4 +169,10 @@ public record KraftMigration(
         "none, since controllers with data of their own never copy ZooKeeper's",
         "delete it");
   }
+
+  /** Checks whether a stage returns all brokers from KRaft mode to ZooKeeper at once. */
+  public static boolean skipsBrokerRollback(ClusterSpec stored, ClusterSpec next) {
+    return MigrationSpec.phaseOf(stored).equals(Optional.of(Phase.KRAFT_BROKERS))
+        && MigrationSpec.phaseOf(next).equals(Optional.of(Phase.CONTROLLER_REMOVAL));
+  }
 }

@@ -103,7 +103,7 @@ public final class AddressFollower implements AutoCloseable {
     Applier applier = new Applier(target.client(), requests, tracker, target.options().force());
     ClusterStateReader observation = new ClusterStateReader(target, requests, applier);
     ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
-    RenderedPlan wanted = new DeploymentPlanner(spec.get(), target).first().rendered();
+    RenderedPlan wanted = new DeploymentPlanner(spec.get(), target).next().rendered();
     Difference difference = observation.read(wanted);
     Changes changes = DeploymentSteps.changes(difference);
     if (wanted.plan().awaitsAddresses()) {

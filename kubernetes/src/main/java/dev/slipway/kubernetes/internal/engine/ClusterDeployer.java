@@ -10,11 +10,8 @@ import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
-import dev.slipway.kubernetes.internal.planning.MigrationChanges;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.planning.SecurityMigration;
-import dev.slipway.kubernetes.internal.planning.Upgrade;
-import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
+import dev.slipway.kubernetes.internal.planning.Stage;
 import dev.slipway.kubernetes.internal.preflight.TerminatingObjects;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -31,7 +28,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Deploys a cluster on Kubernetes, or changes it so that it matches a specification.
@@ -39,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>{@link DeploymentPlanner} plans the next stage and renders its objects.
  *   <li>{@link ClusterStateReader} compares them with the cluster.
- *   <li>{@link ConvergenceCheck} ends the stage if nothing has to change.
+ *   <li>The stage ends if no step {@linkplain DeploymentSteps#haveWork has work}.
  *   <li>{@link Preconditions} refuses what can't be carried out, before anything is changed.
  *   <li>{@link ClusterLease} excludes other deployments of the cluster.
  *   <li>{@link DeploymentSteps} carries out the changes, in order.
@@ -48,9 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterDeployer {
   private final DeployContext context;
   private final Preconditions preconditions;
-
-  /** The stage that is being carried out. A retry after a transient error continues with it. */
-  private @Nullable DesiredState current;
 
   private ClusterDeployer(DeployContext context) {
     this.context = context;
@@ -69,7 +62,7 @@ public final class ClusterDeployer {
   public static Manifests manifests(ClusterSpec spec, TargetContext target) {
     try (RequestExecutor requests = new RequestExecutor()) {
       DeployContext context = DeployContext.of(spec, target, requests);
-      RenderedPlan rendered = context.planner().first().rendered();
+      RenderedPlan rendered = context.planner().next().rendered();
       if (rendered.plan().spec().migration().isPresent()) {
         throw new ApplyException(
             "Cluster '"
@@ -86,7 +79,7 @@ public final class ClusterDeployer {
     try (RequestExecutor requests = new RequestExecutor()) {
       DeployContext context = DeployContext.of(spec, target, requests);
       Preconditions preconditions = new Preconditions(context);
-      DesiredState stage = context.planner().first();
+      DesiredState stage = context.planner().next();
       Difference difference =
           preconditions.reportingMissingPermissions(
               stage.rendered(), () -> context.reader().read(stage.rendered()));
@@ -103,38 +96,28 @@ public final class ClusterDeployer {
                   .refusing(preconditions.refusedChanges(difference))
                   .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
                   .refusing(context.applier().withoutNamespace(difference.objects().keySet())));
-      ClusterSpec first = stage.plan().spec();
-      if (first.migration().isPresent()) {
-        return MigrationChanges.inPhases(changes, stage);
-      }
-      return ZooKeeperResizer.inStages(
-          SecurityMigration.inStages(
-              Upgrade.inTwoStages(changes, first, stage.goal()), first, stage.goal()),
-          first,
-          stage.goal());
+      return stage.withStages(changes);
     }
   }
 
   /** Carries out stages until the cluster matches the specification. */
   private KubernetesAccess deploy() {
     DeploymentPlanner planner = context.planner();
-    DesiredState stage = current == null ? planner.first() : planner.again(current);
+    DesiredState stage = planner.next();
     KubernetesAccess access = new KubernetesAccess(context.target(), stage.plan());
     try {
       access.openNamedPorts();
       while (true) {
-        current = stage;
+
         boolean complete = reconcile(stage, access);
-        if (complete && stage.isLast() && !hasOtherAddresses(stage, access.plan())) {
+        if (complete && stage.isLast() && !hasOtherAddresses(access.plan())) {
           return access;
         }
         requireTime();
         if (complete && !stage.isLast()) {
-          beginNextStage(stage);
-          stage = planner.after(stage);
-        } else {
-          stage = planner.again(stage);
+          complete(stage);
         }
+        stage = planner.next();
       }
     } catch (RuntimeException e) {
       access.close();
@@ -160,7 +143,7 @@ public final class ClusterDeployer {
       return false;
     }
     access.updatePlan(stage.plan());
-    if (!lease.isAbandoned() && new ConvergenceCheck(context, access, difference).passes()) {
+    if (!lease.isAbandoned() && !DeploymentSteps.haveWork(context, access, difference)) {
       new MeshTransition(context).check(rendered);
       finishStage(difference);
       return true;
@@ -210,31 +193,12 @@ public final class ClusterDeployer {
     }
   }
 
-  /**
-   * Reports a completed stage. Each stage of a migration, to KRaft or between plaintext and TLS,
-   * has the whole time limit.
-   */
-  private void beginNextStage(DesiredState completed) {
-    int security = SecurityMigration.stage(completed.plan().spec());
-    if (completed.plan().spec().migration().isPresent()) {
+  private void complete(DesiredState completed) {
+    context.planner().complete(completed);
+    Stage stage = completed.stages().get(0);
+    stage.completion().forEach(context.tracker()::report);
+    if (stage.restartsTimeLimit()) {
       context.tracker().beginAnew();
-    } else if (security != SecurityMigration.stage(completed.goal())) {
-      context
-          .tracker()
-          .report("security", "stage " + security + " between plaintext and TLS is complete");
-      context.tracker().beginAnew();
-    } else if (completed.changesOnlyServers()) {
-      context
-          .tracker()
-          .report("servers", "ZooKeeper has " + completed.plan().servers().size() + " servers now");
-    } else {
-      context
-          .tracker()
-          .report(
-              "upgrade",
-              "every broker runs Kafka "
-                  + completed.plan().spec().kafka().version()
-                  + "; they restart once more, to use its protocol");
     }
   }
 
@@ -243,14 +207,14 @@ public final class ClusterDeployer {
    * because of addresses. Brokers that read their address only at their start have to restart for
    * another one.
    */
-  private boolean hasOtherAddresses(DesiredState stage, ClusterPlan plan) {
+  private boolean hasOtherAddresses(ClusterPlan plan) {
     if (plan.awaitsAddresses()) {
       context.listeners().awaitAddresses(plan);
       return true;
     }
     return !plan.listenersChangeLive()
         && plan.followsPlacement()
-        && !context.planner().again(stage).plan().brokers().equals(plan.brokers());
+        && !context.planner().next().plan().brokers().equals(plan.brokers());
   }
 
   private TerminatingObjects terminating(RenderedPlan rendered) {

@@ -10,20 +10,24 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.spi.RenderContext;
 import java.util.List;
-import java.util.function.IntBinaryOperator;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Plans the stages of a deployment. An upgrade of Kafka with ZooKeeper takes {@linkplain Upgrade
- * two stages}, and a change of the number of ZooKeeper servers {@linkplain ZooKeeperResizer one per
- * server}. A change between plaintext and TLS takes {@linkplain SecurityMigration five}. A
- * migration to KRaft takes {@linkplain MigrationPlanner one per phase}. Each plan is made from the
- * present facts of the cluster.
+ * Plans the stages of a deployment, each from the present facts of the cluster. Most deployments
+ * have one; each {@link StagedChange} may need more.
  */
 public final class DeploymentPlanner {
   private final ClusterSpec spec;
   private final TargetContext target;
   private final FactsReader reader;
   private final MigrationPlanner migrations;
+
+  /** The changes that can run together. A migration to KRaft runs alone. */
+  private final List<StagedChange> changes =
+      List.of(new Upgrade(), new SecurityMigration(), new ZooKeeperResizer());
+
+  private Optional<ClusterSpec> completed = Optional.empty();
 
   public DeploymentPlanner(ClusterSpec spec, TargetContext target) {
     // The specification of an attached cluster may have the stage of an interrupted migration.
@@ -40,67 +44,38 @@ public final class DeploymentPlanner {
     return spec;
   }
 
-  /** Plans the first stage. */
-  public DesiredState first() {
-    return plan(false, SecurityMigration::first);
+  /** Records that this deployment has completed a stage. */
+  public void complete(DesiredState stage) {
+    completed = Optional.of(stage.plan().spec());
   }
 
-  /** Plans a stage again with the present facts. */
-  public DesiredState again(DesiredState stage) {
-    return plan(
-        stage.newProtocol(),
-        (deployed, goal) ->
-            SecurityMigration.again(SecurityMigration.stage(stage.plan().spec()), deployed, goal));
-  }
-
-  /** Plans the stage that follows a completed one. */
-  public DesiredState after(DesiredState stage) {
-    migrations.complete(stage.plan().spec());
-    return plan(
-        stage.newProtocol() || !stage.changesOnlyServers(),
-        (deployed, goal) ->
-            deployed == SecurityMigration.stage(stage.plan().spec())
-                ? SecurityMigration.after(deployed, goal)
-                : SecurityMigration.first(deployed, goal));
-  }
-
-  private DesiredState plan(boolean newProtocol, IntBinaryOperator securityStage) {
+  /** Plans the first stage that isn't complete. */
+  public DesiredState next() {
     KubernetesFacts facts = facts(spec);
-    List<ClusterSpec> phases = migrations.remaining(facts);
-    if (!phases.isEmpty()) {
-      return checked(
-          Planner.plan(phases.get(0), facts(phases.get(0))),
-          phases.get(phases.size() - 1),
-          newProtocol);
-    }
     ClusterSpec wanted = MigrationCopies.withoutMigration(spec);
+    List<Stage> phases = migrations.remainingStages(wanted, facts, completed);
+    if (!phases.isEmpty()) {
+      return first(phases, wanted, this::facts);
+    }
     ClusterSpec goal =
         target.options().transition().holdsBeforeFinalizing()
             ? Upgrade.firstStage(wanted, facts.deployed())
             : wanted;
-    ClusterSpec next =
-        ZooKeeperResizer.next(
-            facts
-                .deployed()
-                .map(
-                    deployed ->
-                        SecurityMigration.at(
-                            securityStage.applyAsInt(
-                                SecurityMigration.stage(deployed), SecurityMigration.stage(goal)),
-                            goal,
-                            deployed))
-                .orElse(goal),
-            facts);
-    return checked(
-        Planner.plan(newProtocol ? next : Upgrade.firstStage(next, facts.deployed()), facts),
+    return first(
+        Stage.together(
+            changes.stream()
+                .map(change -> change.remainingStages(goal, facts, completed))
+                .toList()),
         goal,
-        newProtocol);
+        stage -> facts);
   }
 
-  private DesiredState checked(ClusterPlan plan, ClusterSpec goal, boolean newProtocol) {
-    RenderedPlan rendered = render(plan);
+  private DesiredState first(
+      List<Stage> stages, ClusterSpec goal, Function<ClusterSpec, KubernetesFacts> facts) {
+    ClusterSpec first = stages.get(0).spec().apply(goal);
+    RenderedPlan rendered = render(Planner.plan(first, facts.apply(first)));
     mesh(rendered).ofObjects(rendered.manifests()).orThrow();
-    return new DesiredState(rendered, goal, newProtocol);
+    return new DesiredState(rendered, stages.get(stages.size() - 1).spec().apply(goal), stages);
   }
 
   /** Plans the last stage of a deployment. */

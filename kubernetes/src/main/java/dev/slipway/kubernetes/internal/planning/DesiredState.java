@@ -2,6 +2,9 @@ package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.change.Changes;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The desired state of a cluster at the end of one stage of a deployment. Most deployments have a
@@ -9,9 +12,9 @@ import dev.slipway.core.plan.ClusterPlan;
  *
  * @param rendered the plan of this stage and its objects
  * @param goal the specification of the last stage
- * @param newProtocol whether brokers may use the protocol of a newer version of Kafka
+ * @param stages this stage and those that follow
  */
-public record DesiredState(RenderedPlan rendered, ClusterSpec goal, boolean newProtocol) {
+public record DesiredState(RenderedPlan rendered, ClusterSpec goal, List<Stage> stages) {
   public ClusterPlan plan() {
     return rendered.plan();
   }
@@ -26,5 +29,19 @@ public record DesiredState(RenderedPlan rendered, ClusterSpec goal, boolean newP
    */
   public boolean changesOnlyServers() {
     return ZooKeeperResizer.isOnlyOfServers(plan().spec(), goal);
+  }
+
+  /**
+   * Adds the description of the stages to the changes of this one. A cluster that stays in its only
+   * stage has none.
+   */
+  public Changes withStages(Changes own) {
+    return isLast() && own.isEmpty()
+        ? own
+        : new Changes(
+            Stream.concat(
+                    own.steps().stream(),
+                    stages.stream().flatMap(stage -> stage.description().stream()).distinct())
+                .toList());
   }
 }

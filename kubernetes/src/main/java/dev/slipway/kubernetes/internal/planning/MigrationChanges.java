@@ -1,11 +1,8 @@
 package dev.slipway.kubernetes.internal.planning;
 
-import dev.slipway.core.migration.KraftMigration;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
-import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
@@ -13,33 +10,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Describes the phases of a migration to KRaft, or of its rollback. */
-public final class MigrationChanges {
+final class MigrationChanges {
   private static final String REVERSIBLE = "; a rollback is possible";
 
   private MigrationChanges() {}
 
-  /**
-   * Adds a step for each phase to the changes of the first one. A cluster that stays in its phase
-   * has none.
-   */
-  public static Changes inPhases(Changes first, DesiredState stage) {
-    if (stage.isLast() && first.isEmpty()) {
-      return first;
-    }
-    return new Changes(
-        Stream.concat(
-                first.steps().stream(),
-                new KraftMigration(stage.plan().spec(), stage.goal(), false)
-                    .stages().stream()
-                        .flatMap(spec -> MigrationSpec.phaseOf(spec).stream())
-                        .map(
-                            phase ->
-                                new Step(
-                                    Step.Kind.MIGRATE, phase.name(), changes(phase, stage.plan()))))
-            .toList());
+  /** Returns the step of the phase of a specification; empty if it has none. */
+  static List<Step> of(ClusterSpec stage) {
+    return MigrationSpec.phaseOf(stage).stream()
+        .map(phase -> new Step(Step.Kind.MIGRATE, phase.name(), changes(phase, stage)))
+        .toList();
   }
 
-  private static List<Change> changes(Phase phase, ClusterPlan plan) {
+  private static List<Change> changes(Phase phase, ClusterSpec stage) {
     return switch (phase) {
       case CONTROLLERS ->
           List.of(
@@ -57,7 +40,7 @@ public final class MigrationChanges {
                           Action.RESTART,
                           "all controllers",
                           "they stop writing to ZooKeeper; no rollback is possible from here on")),
-                  plan.workload(NodeRole.ZOOKEEPER).stream()
+                  ZooKeeperResizer.number(stage).stream()
                       .map(
                           servers ->
                               new Change(

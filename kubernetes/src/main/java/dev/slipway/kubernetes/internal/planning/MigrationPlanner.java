@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,13 +34,12 @@ import java.util.stream.Stream;
  * Determines the remaining phases of a migration to KRaft or of its rollback, and refuses those
  * that can't work.
  */
-public final class MigrationPlanner {
+public final class MigrationPlanner implements StagedChange {
   private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
   private final ClusterSpec spec;
   private final TargetContext target;
   private final FactsReader reader;
-  private Optional<Phase> completed = Optional.empty();
 
   /** The result of checking that the controllers can serve brokers that use ZooKeeper, if any. */
   private Optional<Boolean> controllersServe = Optional.empty();
@@ -71,19 +71,19 @@ public final class MigrationPlanner {
         : Rehearsal.refused(problems, metadata);
   }
 
-  /** Records that this deployment has completed a stage. */
-  void complete(ClusterSpec stage) {
-    completed = MigrationSpec.phaseOf(stage);
+  @Override
+  public List<Stage> remainingStages(
+      ClusterSpec goal, KubernetesFacts facts, Optional<ClusterSpec> completed) {
+    return migration(facts).stream()
+        .flatMap(
+            migration ->
+                remaining(migration, facts, completed.flatMap(MigrationSpec::phaseOf)).stream())
+        .map(stage -> new Stage(any -> stage, MigrationChanges.of(stage), Map.of(), true))
+        .toList();
   }
 
-  /**
-   * Returns the specifications that are still to be deployed; empty if the cluster doesn't migrate.
-   */
-  List<ClusterSpec> remaining(KubernetesFacts facts) {
-    return migration(facts).map(migration -> remaining(migration, facts)).orElse(List.of());
-  }
-
-  private List<ClusterSpec> remaining(KraftMigration migration, KubernetesFacts facts) {
+  private List<ClusterSpec> remaining(
+      KraftMigration migration, KubernetesFacts facts, Optional<Phase> completed) {
     ClusterSpec deployed = migration.deployed();
     if (!migration.rollsBack() && isFinalized()) {
       return List.of(migration.result());

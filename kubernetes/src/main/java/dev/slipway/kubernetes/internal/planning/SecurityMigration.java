@@ -1,55 +1,67 @@
 package dev.slipway.kubernetes.internal.planning;
 
+import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Divides the change between a plaintext cluster and a secured one into stages, each with a rolling
  * restart. Stage 0 is plaintext. The stored specification has the stage that was begun last.
  */
-public final class SecurityMigration {
+final class SecurityMigration implements StagedChange {
   private static final int SECURED = SecuritySpec.MIGRATION_STAGES + 1;
 
-  private SecurityMigration() {}
+  @Override
+  public List<Stage> remainingStages(
+      ClusterSpec goal, KubernetesFacts facts, Optional<ClusterSpec> completed) {
+    ClusterSpec deployed = facts.deployed().orElse(goal);
+    int begun = stage(deployed);
+    int last = stage(goal);
+    boolean isComplete =
+        begun == 0
+            || begun == SECURED
+            || completed.filter(spec -> stage(spec) == begun).isPresent();
+    int direction = Integer.signum(last - begun);
+    int first = isComplete ? begun + direction : begun;
+    if (first == last) {
+      return List.of();
+    }
+    List<Step> description = List.of(restarts(Math.abs(last - first), last));
+    return Stream.concat(
+            IntStream.iterate(first, number -> number != last, number -> number + direction)
+                .mapToObj(
+                    number ->
+                        new Stage(
+                            spec -> at(number, spec, deployed),
+                            description,
+                            Map.of(
+                                "security",
+                                "stage " + number + " between plaintext and TLS is complete"),
+                            true)),
+            Stream.of(Stage.last()))
+        .toList();
+  }
 
-  public static int stage(ClusterSpec spec) {
+  private static int stage(ClusterSpec spec) {
     return spec.security()
         .map(security -> security.migrationStage() > 0 ? security.migrationStage() : SECURED)
         .orElse(0);
   }
 
   /**
-   * Returns the first stage of a deployment. One that another deployment has begun is completed
-   * first.
-   */
-  static int first(int deployed, int goal) {
-    return deployed == 0 || deployed == SECURED ? after(deployed, goal) : deployed;
-  }
-
-  /** Returns the same stage, unless another deployment has continued meanwhile. */
-  static int again(int planned, int deployed, int goal) {
-    return Math.abs(planned - deployed) <= 1 ? planned : first(deployed, goal);
-  }
-
-  static int after(int completed, int goal) {
-    return completed + Integer.signum(goal - completed);
-  }
-
-  /**
    * Returns the specification of a stage. On the way to plaintext, it has the deployed users and
    * listeners.
    */
-  static ClusterSpec at(int stage, ClusterSpec wanted, ClusterSpec deployed) {
-    if (stage == stage(wanted)) {
-      return wanted;
-    }
+  private static ClusterSpec at(int stage, ClusterSpec wanted, ClusterSpec deployed) {
     SecuritySpec.Builder security =
         wanted
             .security()
@@ -75,24 +87,18 @@ public final class SecurityMigration {
     return security;
   }
 
-  /** Adds the later stages to the changes of this one. */
-  public static Changes inStages(Changes first, ClusterSpec stage, ClusterSpec wanted) {
-    int left = Math.abs(stage(wanted) - stage(stage));
-    if (left == 0) {
-      return first;
-    }
-    Change later =
-        new Change(
-            Action.RESTART,
-            "all nodes",
-            "further rolling restarts until they use "
-                + (stage(wanted) == 0 ? "plaintext" : "TLS")
-                + ": "
-                + left
-                + "; clients of a listener whose protocol changes need other settings");
-    return new Changes(
-        Stream.concat(
-                first.steps().stream(), Stream.of(new Step(Step.Kind.REPEAT, "", List.of(later))))
-            .toList());
+  private static Step restarts(int count, int last) {
+    return new Step(
+        Step.Kind.REPEAT,
+        "",
+        List.of(
+            new Change(
+                Action.RESTART,
+                "all nodes",
+                "further rolling restarts until they use "
+                    + (last == 0 ? "plaintext" : "TLS")
+                    + ": "
+                    + count
+                    + "; clients of a listener whose protocol changes need other settings")));
   }
 }

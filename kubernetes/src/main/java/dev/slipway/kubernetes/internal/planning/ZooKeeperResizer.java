@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
@@ -13,8 +12,10 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,14 +23,43 @@ import java.util.stream.Stream;
  * that differ by one always have a server in common. So servers with the new configuration and
  * servers with the old one can't make conflicting decisions.
  */
-public final class ZooKeeperResizer {
+public final class ZooKeeperResizer implements StagedChange {
   /**
    * The lowest number of servers that can change. A smaller ensemble has no majority without one of
    * its servers, so it keeps the number of its first start.
    */
   public static final int FEWEST = 3;
 
-  private ZooKeeperResizer() {}
+  ZooKeeperResizer() {}
+
+  @Override
+  public List<Stage> remainingStages(
+      ClusterSpec goal, KubernetesFacts facts, Optional<ClusterSpec> completed) {
+    int first = number(next(goal, facts)).orElse(0);
+    int last = number(goal).orElse(0);
+    if (first == last) {
+      return List.of();
+    }
+    Change later =
+        new Change(
+            Action.PATCH,
+            "ZooKeeper",
+            "it will have " + last + " servers, which are added or removed one at a time");
+    return Stream.concat(
+            IntStream.iterate(
+                    first,
+                    servers -> servers != last,
+                    servers -> servers + Integer.signum(last - first))
+                .mapToObj(
+                    servers ->
+                        new Stage(
+                            spec -> with(servers, spec),
+                            List.of(new Step(Step.Kind.REPEAT, "", List.of(later))),
+                            Map.of("servers", "ZooKeeper has " + servers + " servers now"),
+                            false)),
+            Stream.of(Stage.last()))
+        .toList();
+  }
 
   /** Returns the specification of the next stage, or the given one if a single stage is enough. */
   static ClusterSpec next(ClusterSpec wanted, KubernetesFacts facts) {
@@ -103,27 +133,5 @@ public final class ZooKeeperResizer {
   static boolean isOnlyOfServers(ClusterSpec stage, ClusterSpec wanted) {
     return !stage.equals(wanted)
         && stage.toBuilder().quorum(wanted.quorum()).build().equals(wanted);
-  }
-
-  /** Adds the changes of later stages to those of this stage. */
-  public static Changes inStages(Changes first, ClusterSpec stage, ClusterSpec wanted) {
-    Optional<Change> later =
-        number(wanted)
-            .filter(servers -> !number(stage).equals(Optional.of(servers)))
-            .map(
-                servers ->
-                    new Change(
-                        Action.PATCH,
-                        "ZooKeeper",
-                        "it will have "
-                            + servers
-                            + " servers, which are added or removed one at a time"));
-    return later.isEmpty()
-        ? first
-        : new Changes(
-            Stream.concat(
-                    first.steps().stream(),
-                    Stream.of(new Step(Step.Kind.REPEAT, "", List.of(later.get()))))
-                .toList());
   }
 }

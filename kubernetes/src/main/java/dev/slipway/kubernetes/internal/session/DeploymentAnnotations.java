@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -108,12 +107,6 @@ public final class DeploymentAnnotations {
   /** Reads the words of an annotation; the result is empty if there is none. */
   public Set<String> read(AnnotationKey note) {
     return Optional.ofNullable(owner.get()).map(note::of).orElse(Set.of());
-  }
-
-  /** Checks whether the owner object has any of these annotations. */
-  public boolean haveAny(Collection<AnnotationKey> notes) {
-    ConfigMap there = owner.get();
-    return there != null && notes.stream().anyMatch(note -> !note.of(there).isEmpty());
   }
 
   /**

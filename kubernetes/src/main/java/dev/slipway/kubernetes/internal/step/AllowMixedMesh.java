@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Allows connections between pods inside and outside the mesh while pods move into it or out of it.
  */
-public final class AllowMixedMesh implements DeploymentStep {
+final class AllowMixedMesh implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return difference.migratesMesh()

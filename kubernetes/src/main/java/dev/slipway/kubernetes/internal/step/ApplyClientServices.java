@@ -6,7 +6,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
 /** Applies Services in the namespaces of clients, which give the brokers DNS names there. */
-public final class ApplyClientServices implements DeploymentStep {
+final class ApplyClientServices implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.ALIASES, difference);

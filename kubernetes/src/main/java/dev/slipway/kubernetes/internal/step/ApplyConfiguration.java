@@ -29,7 +29,7 @@ import java.util.Set;
  * restart. If the ZooKeeper leader is to be removed, it is restarted first, so that another server
  * leads.
  */
-public final class ApplyConfiguration implements DeploymentStep {
+final class ApplyConfiguration implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.OBJECTS, difference);

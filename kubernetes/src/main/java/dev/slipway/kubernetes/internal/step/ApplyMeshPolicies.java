@@ -6,7 +6,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
 /** Applies the final policies of the mesh when every pod has moved, and checks the pods. */
-public final class ApplyMeshPolicies implements DeploymentStep {
+final class ApplyMeshPolicies implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.step(

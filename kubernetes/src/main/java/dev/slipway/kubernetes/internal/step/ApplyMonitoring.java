@@ -2,14 +2,25 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.await.MonitoringAwaiter;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
 /** Applies the monitoring workloads, and waits until they serve. Kubernetes restarts their pods. */
-public final class ApplyMonitoring implements DeploymentStep {
+final class ApplyMonitoring implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.COMPANIONS, difference);
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return !new MonitoringAwaiter(
+            cluster.plan().companions(),
+            cluster.difference().rendered().manifests(),
+            cluster.pods(),
+            cluster.context().tracker())
+        .isServing();
   }
 
   @Override

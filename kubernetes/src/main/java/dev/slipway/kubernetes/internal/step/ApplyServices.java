@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.change.Step;
@@ -12,10 +13,15 @@ import java.util.List;
  * Applies the Services. They come before the brokers, which advertise the NodePorts that the API
  * server assigns.
  */
-public final class ApplyServices implements DeploymentStep {
+final class ApplyServices implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.SERVICES, difference);
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return cluster.plan().awaitsAddresses();
   }
 
   @Override

@@ -12,10 +12,15 @@ import java.util.List;
  * Returns when every pod serves or has to restart for a new configuration. Nodes that are to be
  * removed end here, except ZooKeeper servers.
  */
-public final class ApplyStatefulSets implements DeploymentStep {
+final class ApplyStatefulSets implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.WORKLOADS, difference);
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return cluster.plan().quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers();
   }
 
   @Override
@@ -51,7 +56,7 @@ public final class ApplyStatefulSets implements DeploymentStep {
     DeployContext context = rollout.context();
     rollout.requireLease();
     context.planner().setQuorumMembers(members);
-    RenderedPlan next = context.planner().again(rollout.desired()).rendered();
+    RenderedPlan next = context.planner().next().rendered();
     ApplyConfiguration.write(context.reader().read(next), context);
     context.tracker().report("controllers", "the quorum will have " + members + " members");
     ControllerRemoval.of(rollout.difference())

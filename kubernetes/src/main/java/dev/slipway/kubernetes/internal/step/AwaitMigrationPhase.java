@@ -15,7 +15,7 @@ import java.util.List;
  * Waits until a phase of a migration to KRaft is complete: the metadata is as expected, and the
  * partitions are in sync.
  */
-public final class AwaitMigrationPhase implements DeploymentStep {
+final class AwaitMigrationPhase implements DeploymentStep {
 
   /** Returns no changes, since this step only reads. */
   @Override

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
@@ -28,12 +29,17 @@ import java.util.Set;
  * Stores the phase of a migration to KRaft before any node gets its files. Removes the controllers
  * in a rollback, and ZooKeeper after the finalization.
  */
-public final class BeginMigrationPhase implements DeploymentStep {
+final class BeginMigrationPhase implements DeploymentStep {
 
-  /** Returns no changes, since {@code MigrationChanges} describes all phases together. */
+  /** Returns no changes, since the stages describe the phases. */
   @Override
   public List<Step> changes(Difference difference) {
     return List.of();
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return cluster.plan().spec().migration().isPresent();
   }
 
   @Override
@@ -54,7 +60,7 @@ public final class BeginMigrationPhase implements DeploymentStep {
                 now ->
                     KraftMigration.mayFollow(now, plan.spec())
                         || (context.planner().skipsBrokerRollback()
-                            && MigrationSpec.phaseOf(now).equals(Optional.of(Phase.KRAFT_BROKERS))))
+                            && KraftMigration.skipsBrokerRollback(now, plan.spec())))
             .orElseThrow(
                 () ->
                     new ApplyException(

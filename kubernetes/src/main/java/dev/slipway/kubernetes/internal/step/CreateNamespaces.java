@@ -6,7 +6,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
 /** Creates the namespaces of the cluster. */
-public final class CreateNamespaces implements DeploymentStep {
+final class CreateNamespaces implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.NAMESPACES, difference);

@@ -8,9 +8,18 @@ import java.util.List;
  * A step of a deployment. It describes its changes for {@code diff}, and carries them out for
  * {@code deploy}. {@link DeploymentSteps#ALL} has the steps in order.
  */
-public interface DeploymentStep {
+interface DeploymentStep {
   /** Returns the changes that this step makes; empty if there are none. */
   List<Step> changes(Difference difference);
+
+  /**
+   * Checks whether this step has work that {@link #changes} doesn't show, such as that of an
+   * interrupted deployment. It has if the state can't be read. It is asked only if no step has
+   * changes, and none before it has work.
+   */
+  default boolean hasWork(ClusterInspection cluster) {
+    return false;
+  }
 
   /**
    * Carries out the changes, and returns when the next step may begin. Changes that are already

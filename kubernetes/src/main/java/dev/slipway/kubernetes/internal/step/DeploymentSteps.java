@@ -4,6 +4,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import java.util.List;
@@ -42,6 +43,16 @@ public final class DeploymentSteps {
   /** Returns the changes of all steps. */
   public static Changes changes(Difference difference) {
     return new Changes(ALL.stream().flatMap(step -> step.changes(difference).stream()).toList());
+  }
+
+  /**
+   * Checks whether any step has work. Otherwise a deployment needs no Lease. Nothing is changed.
+   */
+  public static boolean haveWork(
+      DeployContext context, KubernetesAccess access, Difference difference) {
+    try (ClusterInspection cluster = new ClusterInspection(context, access, difference)) {
+      return !changes(difference).isEmpty() || ALL.stream().anyMatch(step -> step.hasWork(cluster));
+    }
   }
 
   /** Carries out the first step, which comes before the Lease. */

@@ -6,10 +6,11 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import java.util.List;
 
 /** Moves the partitions of brokers that are to be removed to the remaining brokers. */
-public final class DrainBrokers implements DeploymentStep {
+final class DrainBrokers implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     Scaling scaling = difference.scaling();
@@ -24,6 +25,12 @@ public final class DrainBrokers implements DeploymentStep {
                         "Pod " + scaling.pod(broker),
                         "fewer brokers are specified; its partitions move to the others first"))
             .toList());
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return cluster.annotation(AnnotationKey.LEAVING).stream()
+        .anyMatch(broker -> Integer.parseInt(broker) >= cluster.plan().brokers().size());
   }
 
   @Override

@@ -7,7 +7,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
 /** Requests more storage for existing volumes. */
-public final class ExpandVolumes implements DeploymentStep {
+final class ExpandVolumes implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.step(Kind.VOLUMES, "", difference.volumeExpansion().changes());

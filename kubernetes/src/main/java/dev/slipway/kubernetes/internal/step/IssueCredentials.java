@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Adds missing and expiring certificates and passwords to the Secrets of a secured cluster, before
  * the configuration of nodes names them.
  */
-public final class IssueCredentials implements DeploymentStep {
+final class IssueCredentials implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.step(
@@ -20,6 +20,14 @@ public final class IssueCredentials implements DeploymentStep {
                 difference.of(Kind.CREDENTIALS).stream().map(difference.objects()::get),
                 difference.drift().credentials().stream())
             .toList());
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return cluster
+        .security()
+        .filter(security -> !security.credentialChanges().isEmpty())
+        .isPresent();
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Closes former listeners and ports, and deletes objects that the specification no longer has.
  * Clients may still use former addresses, so these stay for the configured time.
  */
-public final class RemoveObsoleteObjects implements DeploymentStep {
+final class RemoveObsoleteObjects implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return Stream.of(

@@ -8,6 +8,7 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.difference.FirstStarts;
 import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.image.DataValidation;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -26,7 +27,7 @@ import java.util.Set;
  * Restarts {@linkplain OutdatedPods outdated pods} one at a time, ZooKeeper servers and controllers
  * before brokers. ZooKeeper servers that are to be removed end when the others have restarted.
  */
-public final class RestartPods implements DeploymentStep {
+final class RestartPods implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return difference.rendered().plan().workloads().stream()
@@ -73,6 +74,15 @@ public final class RestartPods implements DeploymentStep {
         : "the only "
             + OutdatedPods.quorumNode(difference.rendered())
             + " restarts and has no volume, so the cluster begins anew";
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return !cluster.annotation(AnnotationKey.METADATA_LOST).isEmpty()
+        || cluster.annotation(AnnotationKey.SERVERS).size() > 1
+        || !DataValidation.of(cluster.plan()).stream()
+            .allMatch(nodes -> FirstStarts.areOver(nodes, cluster.difference().observed()))
+        || !PodNames.nodes(cluster.plan()).stream().allMatch(cluster.pods()::isReady);
   }
 
   @Override

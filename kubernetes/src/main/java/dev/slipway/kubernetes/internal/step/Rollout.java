@@ -101,7 +101,7 @@ public final class Rollout implements AutoCloseable {
 
   /** Plans again with the present facts, such as ports that were assigned to new Services. */
   void planAgain() {
-    desired = context.planner().again(desired);
+    desired = context.planner().next();
     difference = context.reader().read(desired.rendered(), difference.migratesMesh());
   }
 

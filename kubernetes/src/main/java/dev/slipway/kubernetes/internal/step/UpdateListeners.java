@@ -4,14 +4,29 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.listener.DynamicListeners;
+import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Updates the addresses that running brokers advertise. Some are only known after the start. */
-public final class UpdateListeners implements DeploymentStep {
+final class UpdateListeners implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.step(Kind.ADVERTISE, "brokers", difference.listeners().all());
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    DeployContext context = cluster.context();
+    return !cluster.brokersMatch(
+            admin ->
+                new DynamicListeners(cluster.access(), admin, context.tracker()).areAsPlanned())
+        || !new ListenerMetadata(cluster.access(), context.requests())
+            .differences()
+            .equals(Optional.of(Map.of()));
   }
 
   @Override
@@ -27,7 +42,7 @@ public final class UpdateListeners implements DeploymentStep {
   private static ClusterPlan withAddresses(Rollout rollout) {
     DeployContext context = rollout.context();
     context.listeners().awaitAddresses(rollout.plan());
-    RenderedPlan known = context.planner().again(rollout.desired()).rendered();
+    RenderedPlan known = context.planner().next().rendered();
     ApplyConfiguration.write(context.reader().read(known), context);
     return known.plan();
   }

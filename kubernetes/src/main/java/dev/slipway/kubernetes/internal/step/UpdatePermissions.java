@@ -15,7 +15,7 @@ import java.util.List;
  * UpdateSecurity} waits for all of them, so no permission could be withdrawn until they are
  * repaired.
  */
-public final class UpdatePermissions implements DeploymentStep {
+final class UpdatePermissions implements DeploymentStep {
   /** Returns no changes, since {@link UpdateSecurity} describes them. */
   @Override
   public List<Step> changes(Difference difference) {

@@ -9,10 +9,27 @@ import java.util.List;
  * Makes the running brokers of a secured cluster read their certificates, and sets the ACLs,
  * passwords and quotas of its users.
  */
-public final class UpdateSecurity implements DeploymentStep {
+final class UpdateSecurity implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.step(Kind.SECURITY, "", difference.drift().security());
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return cluster
+            .plan()
+            .spec()
+            .security()
+            .filter(security -> security.migrationStage() > 0)
+            .isPresent()
+        || cluster
+            .security()
+            .filter(
+                security ->
+                    !cluster.brokersMatch(
+                        admin -> security.brokerChanges(cluster.access(), admin).isEmpty()))
+            .isPresent();
   }
 
   @Override

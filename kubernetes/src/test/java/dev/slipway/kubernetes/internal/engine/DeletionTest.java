@@ -36,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -200,7 +201,7 @@ class DeletionTest {
                     .kafka(kafka -> kafka.brokers(3))
                     .build(),
                 context(LIMIT))
-            .first()
+            .next()
             .rendered();
     rendered
         .manifests()

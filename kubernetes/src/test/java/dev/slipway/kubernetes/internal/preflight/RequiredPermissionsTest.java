@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class RequiredPermissionsTest {
     try (KubernetesClient limited = API.deployer();
         RequestExecutor requests = new RequestExecutor()) {
       TargetContext context = context(limited, progress -> {});
-      RenderedPlan rendered = new DeploymentPlanner(spec("forwarding"), context).first().rendered();
+      RenderedPlan rendered = new DeploymentPlanner(spec("forwarding"), context).next().rendered();
       Set<Permission> permissions = RequiredPermissions.of(rendered, Set.of(), context.version());
 
       assertThatThrownBy(

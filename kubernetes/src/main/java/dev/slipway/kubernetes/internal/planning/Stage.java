@@ -1,0 +1,54 @@
+package dev.slipway.kubernetes.internal.planning;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.change.Step;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One pass through the steps of a deployment.
+ *
+ * @param spec returns the specification of this stage for that of the goal
+ * @param description the steps that {@code diff} lists for this stage; equal ones of several stages
+ *     are listed once
+ * @param completion the messages that report its end, by the phase of the progress
+ * @param restartsTimeLimit whether the next stage has the whole time limit again
+ */
+public record Stage(
+    UnaryOperator<ClusterSpec> spec,
+    List<Step> description,
+    Map<String, String> completion,
+    boolean restartsTimeLimit) {
+
+  /** The stage that deploys the goal itself. */
+  static Stage last() {
+    return new Stage(UnaryOperator.identity(), List.of(), Map.of(), false);
+  }
+
+  /** Returns the stages of changes that run together: each advances by one in each stage. */
+  static List<Stage> together(List<List<Stage>> changes) {
+    int longest = changes.stream().mapToInt(List::size).max().orElse(0);
+    return IntStream.range(0, Math.max(1, longest))
+        .mapToObj(
+            index ->
+                changes.stream()
+                    .filter(stages -> index < stages.size())
+                    .map(stages -> stages.get(index))
+                    .reduce(last(), Stage::and))
+        .toList();
+  }
+
+  private Stage and(Stage other) {
+    Map<String, String> both = new LinkedHashMap<>(completion);
+    both.putAll(other.completion);
+    return new Stage(
+        goal -> other.spec.apply(spec.apply(goal)),
+        Stream.concat(description.stream(), other.description.stream()).toList(),
+        both,
+        restartsTimeLimit || other.restartsTimeLimit);
+  }
+}
