@@ -83,7 +83,7 @@ record ClusterDetacher(ReusedClusterRegistry place, Duration patience, ProcessDe
                 new DataFolder(cluster.folder()).topics().toString(),
                 EmbeddedDeployment.adminBootstrap(plan),
                 plan.quorum().zookeeperConnect().orElse(""),
-                Integer.toString(plan.brokers().size())));
+                ProtocolLine.ids(plan.brokerIds())));
     terms.addAll(
         new ReusedClusterInfo(
                 plan.name(),

@@ -1,12 +1,14 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MetadataQuorum;
 import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,15 @@ record DataCompatibility(ClusterSpec left) {
               + " (expected: at least "
               + left.kafka().brokers()
               + ", since each has data)");
+    }
+    for (NodeRole role : NodeRole.values()) {
+      int before = NodeLayout.of(left, role).firstId();
+      int now = NodeLayout.of(next, role).firstId();
+      if (before != now
+          && NodeLayout.nodes(left, role).isPresent()
+          && NodeLayout.nodes(next, role).isPresent()) {
+        obstacles.add(role.program() + ".layout.firstId: " + now + " (expected: " + before + ")");
+      }
     }
     Optional<BrokerProtocol> wrote = BrokerProtocol.of(left.kafka());
     BrokerProtocol.of(next.kafka())

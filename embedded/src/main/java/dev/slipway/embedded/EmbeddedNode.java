@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.facts.MachineFacts.State;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.ServerPlan;
@@ -214,7 +215,13 @@ public final class EmbeddedNode implements ClusterNode {
           case STOPPED -> Objects.requireNonNullElse(failure, killed ? "killed" : "");
           case PAUSED -> "";
           case RUNNING ->
-              role() == NodeRole.ZOOKEEPER ? quorumProblem(plan.servers().get(id() - 1)) : "";
+              role() == NodeRole.ZOOKEEPER
+                  ? quorumProblem(
+                      plan.servers().stream()
+                          .filter(server -> server.id() == id())
+                          .findFirst()
+                          .orElseThrow())
+                  : "";
         };
     boolean hasOwnProcess = !host.isReused() && host.nodes().size() == 1;
     return new ClusterStatus.NodeStatus(this, now, problem, hasOwnProcess, hasOwnProcess);

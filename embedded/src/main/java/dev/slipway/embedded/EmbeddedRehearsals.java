@@ -88,10 +88,18 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
     return ClusterSpec.builder()
         .name("rehearsal")
         .zookeeper(zookeeper -> zookeeper.servers(1))
-        .kafka(kafka -> kafka.brokers(migration.deployed().kafka().brokers()))
+        .kafka(
+            kafka ->
+                kafka
+                    .brokers(migration.deployed().kafka().brokers())
+                    .layout(migration.deployed().kafka().layout()))
         .migration(
             new MigrationSpec(
-                KraftSpec.builder().controllers(migration.controllers().count()).build(), phase))
+                KraftSpec.builder()
+                    .controllers(migration.controllers().count())
+                    .layout(migration.controllers().layout())
+                    .build(),
+                phase))
         .build();
   }
 }

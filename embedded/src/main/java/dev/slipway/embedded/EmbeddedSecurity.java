@@ -36,7 +36,7 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
 
   @Override
   public Endpoint broker(int id, ListenerPlan listener) {
-    return plan.cluster().brokers().get(id).listener(listener.kafkaName()).bind();
+    return plan.cluster().broker(id).listener(listener.kafkaName()).bind();
   }
 
   @Override

@@ -174,7 +174,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
 
   private List<Problem> problems(ZooKeeperMetadata metadata) {
     List<Problem> problems = new ArrayList<>(specProblems());
-    problems.addAll(metadata.problems(migration.deployed().kafka().brokers()));
+    problems.addAll(metadata.problems(migration.deployed()));
     try {
       files
           .controllers(migration.deployed().name())

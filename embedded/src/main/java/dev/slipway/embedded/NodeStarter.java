@@ -253,7 +253,7 @@ final class NodeStarter {
    * topics.
    */
   private CompletableFuture<Void> awaitMetadata(List<String> topics) {
-    return forAllBrokers(host -> host.awaitMetadata(plan.brokers().size(), topics, limit.left()));
+    return forAllBrokers(host -> host.awaitMetadata(plan.brokerIds(), topics, limit.left()));
   }
 
   /** Returns a future that completes when a request to each process with brokers has completed. */

@@ -266,18 +266,23 @@ public final class KubernetesDeployment implements Deployment {
             .filter(open -> open.name().equals(EntrancePlan.JMX))
             .findFirst()
             .orElseThrow(() -> notExposed("JMX", "kafka(k -> k.jmx(...))"));
-    if (broker < 0 || broker >= exposedPort.gates().size()) {
+    List<Integer> ids = plan().brokerIds();
+    if (!ids.contains(broker)) {
       throw new IllegalArgumentException(
           context()
               + "broker "
               + broker
-              + " (expected: 0 to "
-              + (exposedPort.gates().size() - 1)
+              + " (expected: "
+              + ids.get(0)
+              + " to "
+              + ids.get(ids.size() - 1)
               + ")");
     }
     try {
       return new JMXServiceURL(
-          "service:jmx:rmi:///jndi/rmi://" + addresses(exposedPort).get(broker) + "/jmxrmi");
+          "service:jmx:rmi:///jndi/rmi://"
+              + addresses(exposedPort).get(ids.indexOf(broker))
+              + "/jmxrmi");
     } catch (MalformedURLException e) {
       throw new IllegalStateException(e);
     }

@@ -4,7 +4,6 @@ import dev.slipway.node.internal.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 
 /**
  * Waits until a broker has the metadata of other brokers and of topics. Brokers send no event for
@@ -29,19 +28,19 @@ final class MetadataWait {
   /**
    * Waits until the broker has the metadata.
    *
-   * @param brokers the number of brokers, whose ids begin with 0
+   * @param brokers the ids of the brokers
    */
-  void await(int brokers, List<String> topics, Duration timeout)
+  void await(List<Integer> brokers, List<String> topics, Duration timeout)
       throws InterruptedException, TimeoutException {
     if (!Deadline.in(timeout).await(CHECK_INTERVAL, () -> knows(brokers, topics))) {
       throw new TimeoutException(
-          "does not have the metadata of %d brokers and the topics %s within %s"
+          "does not have the metadata of the brokers %s and the topics %s within %s"
               .formatted(brokers, topics, timeout));
     }
   }
 
-  boolean knows(int brokers, List<String> topics) {
-    return IntStream.range(0, brokers).allMatch(reported::ofBroker)
+  boolean knows(List<Integer> brokers, List<String> topics) {
+    return brokers.stream().allMatch(reported::ofBroker)
         && topics.stream().allMatch(reported::ofTopic);
   }
 }

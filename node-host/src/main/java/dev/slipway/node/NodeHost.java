@@ -153,9 +153,7 @@ public final class NodeHost {
                 request,
                 () ->
                     awaitMetadata(
-                        Integer.parseInt(request.argument(0)),
-                        request.argumentsFrom(2),
-                        millis(request.argument(1))));
+                        request.ids(0), request.argumentsFrom(2), millis(request.argument(1))));
         case "outlive" -> inBackground(request, () -> detachFromParent(request));
         default -> throw new IllegalArgumentException("unknown command: " + request.fields());
       }
@@ -192,7 +190,7 @@ public final class NodeHost {
     inBackground(request, started::get);
   }
 
-  private void awaitMetadata(int brokers, List<String> topics, Duration limit)
+  private void awaitMetadata(List<Integer> brokers, List<String> topics, Duration limit)
       throws InterruptedException, TimeoutException {
     for (MetadataWait.BrokerMetadata brokerMetadata : brokerMetadata().toList()) {
       new MetadataWait(brokerMetadata).await(brokers, topics, limit);
@@ -262,7 +260,7 @@ public final class NodeHost {
     }
 
     @Override
-    public boolean allBrokersHaveMetadataOf(int brokers) {
+    public boolean allBrokersHaveMetadataOf(List<Integer> brokers) {
       return brokerMetadata()
           .allMatch(brokerMetadata -> new MetadataWait(brokerMetadata).knows(brokers, List.of()));
     }

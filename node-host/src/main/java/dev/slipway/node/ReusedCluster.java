@@ -18,12 +18,13 @@ import java.util.concurrent.BlockingQueue;
 /** The cluster of this JVM while other JVMs than its parent can use it. */
 final class ReusedCluster implements ReuseServer.ServedCluster {
   private final Nodes nodes;
-  private final int brokers;
+  private final List<Integer> brokers;
   private final ClusterReset clusterReset;
   private final ParentWatch parent;
   private final List<FileChannel> alive = new ArrayList<>();
 
-  private ReusedCluster(Nodes nodes, int brokers, ClusterReset clusterReset, ParentWatch parent) {
+  private ReusedCluster(
+      Nodes nodes, List<Integer> brokers, ClusterReset clusterReset, ParentWatch parent) {
     this.nodes = nodes;
     this.brokers = brokers;
     this.clusterReset = clusterReset;
@@ -35,8 +36,8 @@ final class ReusedCluster implements ReuseServer.ServedCluster {
     /** Returns the first problem of the nodes; empty if all run. */
     Optional<String> damage();
 
-    /** Checks whether each broker has the metadata of so many brokers. */
-    boolean allBrokersHaveMetadataOf(int brokers);
+    /** Checks whether each broker has the metadata of the brokers with these ids. */
+    boolean allBrokersHaveMetadataOf(List<Integer> brokers);
   }
 
   /**
@@ -56,7 +57,7 @@ final class ReusedCluster implements ReuseServer.ServedCluster {
     ReusedCluster cluster =
         new ReusedCluster(
             nodes,
-            Integer.parseInt(request.argument(8)),
+            request.ids(8),
             ClusterReset.of(
                 request.argument(6), Path.of(request.argument(5)), request.argument(7), nodes),
             parent);
@@ -111,7 +112,9 @@ final class ReusedCluster implements ReuseServer.ServedCluster {
                 nodes.allBrokersHaveMetadataOf(brokers)
                     ? Optional.empty()
                     : Optional.of(
-                        "a broker does not have the metadata of all " + brokers + " brokers"));
+                        "a broker does not have the metadata of all "
+                            + brokers.size()
+                            + " brokers"));
   }
 
   @Override

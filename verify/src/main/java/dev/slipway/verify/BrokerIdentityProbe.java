@@ -1,7 +1,6 @@
 package dev.slipway.verify;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.request.Deadline;
@@ -21,16 +20,16 @@ final class BrokerIdentityProbe {
   /** The limit for one request, so that an unresponsive broker is tried more than once. */
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
-  private final Door door;
+  private final BrokerAddresses brokers;
   private final int broker;
 
-  BrokerIdentityProbe(Door door, int broker) {
-    this.door = door;
+  BrokerIdentityProbe(BrokerAddresses brokers, int broker) {
+    this.brokers = brokers;
     this.broker = broker;
   }
 
   String subject() {
-    return door.listener() + " of broker " + broker;
+    return brokers.subject(broker);
   }
 
   List<ProbeResult> run(Deadline deadline) {
@@ -39,15 +38,15 @@ final class BrokerIdentityProbe {
 
   private ProbeResult now(Deadline deadline) {
     long begin = System.nanoTime();
-    Endpoint address = door.brokers().get(broker);
+    Endpoint address = brokers.address(broker);
     Duration left = deadline.left();
     try {
       OptionalInt met =
           BrokerQuestion.whoAnswers(
               address,
-              door.security(),
+              brokers.door().security(),
               broker,
-              door.brokers().size(),
+              brokers.ids(),
               left.compareTo(ANSWER) < 0 ? left : ANSWER);
       if (met.isPresent() && met.getAsInt() == broker) {
         return ProbeResult.passed(

@@ -1,7 +1,6 @@
 package dev.slipway.verify;
 
 import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
@@ -27,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * listener.
  */
 final class BrokerProbes {
-  private final Door door;
+  private final BrokerAddresses brokers;
   private final Admin admin;
 
-  BrokerProbes(Door door, Admin admin) {
-    this.door = door;
+  BrokerProbes(BrokerAddresses brokers, Admin admin) {
+    this.brokers = brokers;
     this.admin = admin;
   }
 
@@ -59,7 +58,7 @@ final class BrokerProbes {
     }
     Duration took = since(begin);
     List<ProbeResult> results = new ArrayList<>();
-    for (int id = 0; id < door.brokers().size(); id++) {
+    for (int id : brokers.ids()) {
       results.add(registration(id, registered.remove(id), failure, took));
     }
     registered.forEach(
@@ -67,7 +66,7 @@ final class BrokerProbes {
             results.add(
                 ProbeResult.failed(
                     "registration",
-                    door.listener() + " of broker " + id,
+                    brokers.subject(id),
                     took,
                     endpoint.toString(),
                     "no such broker",
@@ -77,8 +76,8 @@ final class BrokerProbes {
 
   private ProbeResult registration(
       int id, @Nullable Endpoint seen, Optional<Throwable> failure, Duration took) {
-    Endpoint planned = door.brokers().get(id);
-    String subject = door.listener() + " of broker " + id;
+    Endpoint planned = brokers.address(id);
+    String subject = brokers.subject(id);
     if (planned.equals(seen)) {
       return ProbeResult.passed("registration", subject, took, planned.toString());
     }

@@ -70,9 +70,11 @@ public final class ClusterVerifier implements Verifier {
         tasks.begin(
             "registration",
             door.listener(),
-            () -> new BrokerProbes(door, admins.of(door)).registration(settled));
+            () ->
+                new BrokerProbes(BrokerAddresses.of(plan, door), admins.of(door))
+                    .registration(settled));
       }
-      check(permitted, admins, tasks, settled, leaders, seen);
+      check(plan, permitted, admins, tasks, settled, leaders, seen);
       if (plan.voters().isEmpty() && !doors.isEmpty()) {
         // With KRaft the brokers name an arbitrary broker as the controller. There, the quorum
         // probe reports the leader.
@@ -80,13 +82,16 @@ public final class ClusterVerifier implements Verifier {
         tasks.begin(
             "controller",
             "kafka",
-            () -> List.of(new BrokerProbes(first, admins.of(first)).controller(settled)));
+            () ->
+                List.of(
+                    new BrokerProbes(BrokerAddresses.of(plan, first), admins.of(first))
+                        .controller(settled)));
       }
       for (ListenerPlan exposed : plan.listeners()) {
         if (exposed.allotment().isPresent()) {
           permitted.stream()
               .filter(door -> door.listener().equals(exposed.kafkaName()))
-              .forEach(door -> whoAnswers(door, tasks, settled));
+              .forEach(door -> whoAnswers(BrokerAddresses.of(plan, door), tasks, settled));
         }
       }
       if (plan.usesKraft(NodeRole.BROKER) && !permitted.isEmpty()) {
@@ -102,7 +107,10 @@ public final class ClusterVerifier implements Verifier {
             "round trip",
             door.listener(),
             () ->
-                new RoundTrip(door, new ProbeClientFactory(door, timeout), leaders.await())
+                new RoundTrip(
+                        BrokerAddresses.of(plan, door),
+                        new ProbeClientFactory(door, timeout),
+                        leaders.await())
                     .run(deadline));
       }
       results.addAll(tasks.results());
@@ -230,14 +238,15 @@ public final class ClusterVerifier implements Verifier {
         .toList();
   }
 
-  private static void whoAnswers(Door door, ProbeRunner tasks, Deadline settled) {
-    for (int broker = 0; broker < door.brokers().size(); broker++) {
-      BrokerIdentityProbe probe = new BrokerIdentityProbe(door, broker);
+  private static void whoAnswers(BrokerAddresses brokers, ProbeRunner tasks, Deadline settled) {
+    for (int broker : brokers.ids()) {
+      BrokerIdentityProbe probe = new BrokerIdentityProbe(brokers, broker);
       tasks.begin(BrokerIdentityProbe.NAME, probe.subject(), () -> probe.run(settled));
     }
   }
 
   private static void check(
+      ClusterPlan plan,
       List<Door> doors,
       Admins admins,
       ProbeRunner tasks,
@@ -252,13 +261,18 @@ public final class ClusterVerifier implements Verifier {
         "replication",
         "kafka",
         () -> {
-          ProbeResult result = new BrokerProbes(first, admins.of(first)).replication(settled);
+          ProbeResult result =
+              new BrokerProbes(BrokerAddresses.of(plan, first), admins.of(first))
+                  .replication(settled);
           if (result.passed() && first.brokers().size() > 1) {
             new FaultTolerance(admins.of(first)).note().ifPresent(notes::add);
           }
           return List.of(result);
         });
-    tasks.begin("probe topic", first.listener(), () -> leaders.find(first, admins, settled));
+    tasks.begin(
+        "probe topic",
+        first.listener(),
+        () -> leaders.find(BrokerAddresses.of(plan, first), admins, settled));
   }
 
   /** The admin clients, one for each listener. */
@@ -290,10 +304,10 @@ public final class ClusterVerifier implements Verifier {
       return ids.join();
     }
 
-    List<ProbeResult> find(Door door, Admins admins, Deadline deadline)
+    List<ProbeResult> find(BrokerAddresses brokers, Admins admins, Deadline deadline)
         throws ExecutionException, InterruptedException, TimeoutException {
       try {
-        ids.complete(new ProbeTopic(admins.of(door), door.brokers().size()).ensure(deadline));
+        ids.complete(new ProbeTopic(admins.of(brokers.door()), brokers.ids()).ensure(deadline));
       } finally {
         ids.complete(Map.of());
       }

@@ -83,12 +83,12 @@ final class ProbeClientFactory {
   }
 
   /** Returns which brokers respond to a direct request, by id. */
-  Map<Integer, Boolean> answers() {
+  Map<Integer, Boolean> answers(BrokerAddresses brokers) {
     Map<Integer, Boolean> answers = new TreeMap<>();
-    for (int id = 0; id < door.brokers().size(); id++) {
+    for (int id : brokers.ids()) {
       boolean answered = false;
       for (int attempt = 0; attempt < ATTEMPTS && !answered; attempt++) {
-        answered = answers(door.brokers().get(id));
+        answered = answers(brokers.address(id));
       }
       answers.put(id, answered);
     }

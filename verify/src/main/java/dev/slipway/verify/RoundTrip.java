@@ -1,6 +1,5 @@
 package dev.slipway.verify;
 
-import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.admin.ProbeTopic;
 import dev.slipway.verify.internal.request.Deadline;
@@ -29,14 +28,14 @@ import org.apache.kafka.common.errors.InterruptException;
 final class RoundTrip {
   private static final Duration POLL = Duration.ofMillis(100);
 
-  private final Door door;
+  private final BrokerAddresses brokers;
   private final ProbeClientFactory clients;
   private final Map<Integer, Integer> leaders;
   private final String token = UUID.randomUUID().toString();
   private final Map<Integer, ProbeResult> results = new TreeMap<>();
 
-  RoundTrip(Door door, ProbeClientFactory clients, Map<Integer, Integer> leaders) {
-    this.door = door;
+  RoundTrip(BrokerAddresses brokers, ProbeClientFactory clients, Map<Integer, Integer> leaders) {
+    this.brokers = brokers;
     this.clients = clients;
     this.leaders = leaders;
   }
@@ -48,7 +47,7 @@ final class RoundTrip {
       // others.
       read(write(begin, Deadline.in(deadline.left().dividedBy(2))), begin, deadline);
     } catch (KafkaException e) {
-      for (int broker = 0; broker < door.brokers().size(); broker++) {
+      for (int broker : brokers.ids()) {
         fail(broker, begin, KafkaErrors.seen(e), KafkaErrors.cause(e));
       }
     }
@@ -60,12 +59,12 @@ final class RoundTrip {
     Producer<String, String> producer = clients.producer();
     try {
       Map<Integer, Future<RecordMetadata>> sent = new TreeMap<>();
-      for (int broker = 0; broker < door.brokers().size(); broker++) {
+      for (int broker : brokers.ids()) {
         if (deadline.passed()) {
           fail(broker, begin, "not written: timeout", "an earlier broker did not respond");
           continue;
         }
-        if (!Integer.valueOf(broker).equals(leaders.get(broker))) {
+        if (!Integer.valueOf(broker).equals(leaders.get(partition(broker).partition()))) {
           fail(
               broker,
               begin,
@@ -73,7 +72,7 @@ final class RoundTrip {
               "it is down, or was not in sync when leaders were elected");
           continue;
         }
-        TopicPartition partition = ProbeTopic.partition(broker);
+        TopicPartition partition = partition(broker);
         sent.put(
             broker,
             producer.send(
@@ -85,7 +84,7 @@ final class RoundTrip {
             try {
               RecordMetadata metadata =
                   future.get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
-              written.put(ProbeTopic.partition(broker), metadata.offset());
+              written.put(partition(broker), metadata.offset());
             } catch (ExecutionException | TimeoutException e) {
               refused.put(broker, e);
             } catch (InterruptedException e) {
@@ -93,7 +92,7 @@ final class RoundTrip {
               refused.put(broker, e);
             }
           });
-      Map<Integer, Boolean> answers = refused.isEmpty() ? Map.of() : clients.answers();
+      Map<Integer, Boolean> answers = refused.isEmpty() ? Map.of() : clients.answers(brokers);
       refused.forEach(
           (broker, failure) ->
               fail(
@@ -139,10 +138,10 @@ final class RoundTrip {
           if (token.equals(record.value())) {
             awaited.remove(new TopicPartition(record.topic(), record.partition()));
             results.put(
-                record.partition(),
+                leader(record.partition()),
                 ProbeResult.passed(
                     "round trip",
-                    subject(record.partition()),
+                    brokers.subject(leader(record.partition())),
                     BrokerProbes.since(begin),
                     "written and read at offset " + record.offset()));
           }
@@ -153,7 +152,7 @@ final class RoundTrip {
           .forEach(
               part ->
                   fail(
-                      part.partition(),
+                      leader(part.partition()),
                       begin,
                       "written, but not read back in time",
                       "the broker stopped, or is too slow"));
@@ -161,7 +160,8 @@ final class RoundTrip {
       // This is Kafka's exception, which has restored the thread's interrupted status.
       written
           .keySet()
-          .forEach(part -> fail(part.partition(), begin, "interrupted", KafkaErrors.cause(e)));
+          .forEach(
+              part -> fail(leader(part.partition()), begin, "interrupted", KafkaErrors.cause(e)));
     }
   }
 
@@ -170,14 +170,18 @@ final class RoundTrip {
         broker,
         ProbeResult.failed(
             "round trip",
-            subject(broker),
+            brokers.subject(broker),
             BrokerProbes.since(begin),
             seen,
             "a record written with acks=all and read back",
             cause));
   }
 
-  private String subject(int broker) {
-    return door.listener() + " of broker " + broker;
+  private TopicPartition partition(int broker) {
+    return ProbeTopic.partition(brokers.ids().indexOf(broker));
+  }
+
+  private int leader(int partition) {
+    return brokers.ids().get(partition);
   }
 }

@@ -36,10 +36,11 @@ record TopicSettingsProbe(ClusterPlan plan, Access access, Door door, Queue<Stri
     List<String> wrong = new ArrayList<>();
     try {
       TopicSettingsLog log = TopicSettingsLog.read(plan, access);
-      for (int broker = 0; broker < door.brokers().size(); broker++) {
+      BrokerAddresses brokers = BrokerAddresses.of(plan, door);
+      for (int broker : brokers.ids()) {
         for (var topic :
             log.onlyOn(
-                    door.brokers().get(broker),
+                    brokers.address(broker),
                     door.security(),
                     Collections.min(List.of(RESPONSE, deadline.left())))
                 .entrySet()) {

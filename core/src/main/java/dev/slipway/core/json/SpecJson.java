@@ -22,6 +22,7 @@ import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.JmxSpec;
+import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MonitoringSpec;
@@ -213,7 +214,8 @@ public final class SpecJson {
       builder.withConfigOverride(
           container, override -> override.setInclude(include(JsonInclude.Include.NON_EMPTY)));
     }
-    for (Class<?> asked : List.of(ResourcesSpec.class, PlacementSpec.class, PodSpec.class)) {
+    for (Class<?> asked :
+        List.of(ResourcesSpec.class, PlacementSpec.class, PodSpec.class, LayoutSpec.class)) {
       builder.withConfigOverride(
           asked,
           override ->
@@ -253,7 +255,8 @@ public final class SpecJson {
     public boolean equals(Object other) {
       return ResourcesSpec.unspecified().equals(other)
           || PlacementSpec.unspecified().equals(other)
-          || PodSpec.unspecified().equals(other);
+          || PodSpec.unspecified().equals(other)
+          || LayoutSpec.unspecified().equals(other);
     }
 
     @Override

@@ -96,6 +96,11 @@ final class MigrationChecks {
         .isPresent()) {
       changed.add("kraft.controllers");
     }
+    if (MigrationSpec.controllersOf(deployed)
+        .filter(running -> !running.layout().equals(controllers.layout()))
+        .isPresent()) {
+      changed.add("kraft.layout");
+    }
     changed.forEach(
         place ->
             add(

@@ -2,7 +2,6 @@ package dev.slipway.core.migration;
 
 import dev.slipway.core.migration.KraftMetadata.State;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.NodeRole;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Connects to ZooKeeper and to the controllers of a running cluster, and reads their metadata. */
 record StoreReader(ClusterPlan plan, Access access) {
@@ -87,9 +87,11 @@ record StoreReader(ClusterPlan plan, Access access) {
     if (reason.isPresent()) {
       throw new IOException(reason.get());
     }
-    return access
-        .controller(plan.voters().get(status.leader().orElseThrow() - ControllerPlan.FIRST_ID))
-        .orElseThrow();
+    return plan.voters().stream()
+        .filter(voter -> status.leader().equals(OptionalInt.of(voter.id())))
+        .findFirst()
+        .flatMap(access::controller)
+        .orElseThrow(() -> new IOException("the leading controller can't be reached"));
   }
 
   private ListenerSecurity security() {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,12 +14,12 @@ import java.util.stream.Stream;
  */
 final class ZnodeChecks {
   private final ZooKeeperMetadata metadata;
-  private final int brokers;
+  private final List<Integer> planned;
   private final List<Problem> problems = new ArrayList<>();
 
-  ZnodeChecks(ZooKeeperMetadata metadata, int brokers) {
+  ZnodeChecks(ZooKeeperMetadata metadata, List<Integer> planned) {
     this.metadata = metadata;
-    this.brokers = brokers;
+    this.planned = planned;
   }
 
   List<Problem> run() {
@@ -39,7 +38,7 @@ final class ZnodeChecks {
     Set<Integer> registered = new TreeSet<>();
     metadata.forEach(
         "/brokers/ids/(\\d+)", (path, broker) -> registered.add(Integer.valueOf(path.group(1))));
-    List<Integer> planned = IntStream.range(0, brokers).boxed().toList();
+
     if (!List.copyOf(registered).equals(planned)) {
       add(
           "registered brokers",
@@ -57,7 +56,7 @@ final class ZnodeChecks {
           topic
               .path("partitions")
               .forEach(replicas -> replicas.forEach(broker -> missing.add(broker.asInt())));
-          missing.removeIf(broker -> broker < brokers);
+          missing.removeIf(planned::contains);
           if (!missing.isEmpty()) {
             add(
                 "topic " + path.group(1),

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.migration.MetadataInventory.Kind;
 import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.Secrets;
-import dev.slipway.core.plan.ControllerPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The znodes with the metadata of a Kafka cluster at one moment. */
 public final class ZooKeeperMetadata {
@@ -80,7 +83,7 @@ public final class ZooKeeperMetadata {
   }
 
   boolean hasKraftController() {
-    return json(CONTROLLER).path("brokerid").asInt() >= ControllerPlan.FIRST_ID;
+    return json(CONTROLLER).path("kraftControllerEpoch").asInt(-1) >= 0;
   }
 
   /**
@@ -91,9 +94,19 @@ public final class ZooKeeperMetadata {
     return json(MIGRATION).path("kraft_metadata_offset").asLong(-1);
   }
 
-  /** Returns the reasons why a migration of this metadata would hang or lose data. */
+  /**
+   * Returns the reasons why a migration would hang or lose data, for brokers whose ids begin with
+   * 0.
+   */
   public List<Problem> problems(int brokers) {
-    return new ZnodeChecks(this, brokers).run();
+    return new ZnodeChecks(this, IntStream.range(0, brokers).boxed().toList()).run();
+  }
+
+  /** Returns the reasons why a migration of this cluster would hang or lose data. */
+  public List<Problem> problems(ClusterSpec deployed) {
+    return new ZnodeChecks(
+            this, NodeLayout.of(deployed, NodeRole.BROKER).ids(deployed.kafka().brokers()))
+        .run();
   }
 
   /** Returns the names of topics, partitions, settings, ACLs, users and quotas. */

@@ -24,6 +24,11 @@ public sealed interface HostSource {
     return Optional.empty();
   }
 
+  /** Returns the specified host of a broker whose id may differ from its index. */
+  default Optional<String> given(int index, int id) {
+    return given(this instanceof Template ? id : index);
+  }
+
   /**
    * One host for all brokers, which differ by their ports.
    *

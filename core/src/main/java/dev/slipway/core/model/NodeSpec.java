@@ -35,6 +35,12 @@ public abstract sealed class NodeSpec permits VersionedSpec, KraftSpec {
     return PodSpec.unspecified();
   }
 
+  /** The ids, names and folders of the nodes. */
+  @Value.Default
+  public LayoutSpec layout() {
+    return LayoutSpec.unspecified();
+  }
+
   /** The settings in the configuration file of each node. They override Slipway's defaults. */
   public abstract Map<String, String> settings();
 
@@ -44,6 +50,7 @@ public abstract sealed class NodeSpec permits VersionedSpec, KraftSpec {
         .value("storage", storage())
         .unless(PlacementSpec.unspecified(), "placement", placement())
         .unless(PodSpec.unspecified(), "pod", pod())
+        .unless(LayoutSpec.unspecified(), "layout", layout())
         .settings("settings", settings());
   }
 
@@ -84,6 +91,23 @@ public abstract sealed class NodeSpec permits VersionedSpec, KraftSpec {
       PodSpec.Builder pod = PodSpec.builder();
       described.accept(pod);
       return pod(pod.build());
+    }
+
+    /** Sets {@link NodeSpec#layout()}. */
+    B layout(LayoutSpec layout);
+
+    /** Sets {@link NodeSpec#layout()}. */
+    default B layout(Consumer<? super LayoutSpec.Builder> described) {
+      LayoutSpec.Builder layout = LayoutSpec.builder();
+      described.accept(layout);
+      return layout(layout.build());
+    }
+
+    /**
+     * Sets {@link NodeSpec#layout()} to one with this {@linkplain LayoutSpec#firstId() first id}.
+     */
+    default B firstId(int id) {
+      return layout(layout -> layout.firstId(id));
     }
 
     /** Adds an entry to {@link NodeSpec#settings()}. */

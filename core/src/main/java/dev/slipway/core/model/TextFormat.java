@@ -85,7 +85,11 @@ public enum TextFormat {
   /** A text that is never shown. */
   SECRET,
   /** Any text. */
-  FREE_TEXT;
+  FREE_TEXT,
+  /** The name of a port of a container. */
+  PORT_NAME,
+  /** The name of a folder, without a path. */
+  FOLDER_NAME;
 
   /**
    * Returns the text without parts that have no meaning in this format: white space and invisible

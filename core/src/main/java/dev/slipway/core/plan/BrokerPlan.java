@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The plan of one broker.
  *
- * @param id the {@code broker.id}; 0 for the first broker
+ * @param id the {@code broker.id}; by default, 0 for the first broker
  * @param name the name of the pod or folder
  * @param listeners the addresses of its listeners, in the order of {@link ClusterPlan#listeners()}
  * @param logDir the data folder

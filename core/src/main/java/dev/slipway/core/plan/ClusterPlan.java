@@ -77,6 +77,35 @@ public record ClusterPlan(
         .orElse(List.of());
   }
 
+  /**
+   * Returns the broker with an id.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public BrokerPlan broker(int id) {
+    return brokers.get(ordinalOfBroker(id));
+  }
+
+  /**
+   * Returns the position of a broker in {@link #brokers()} and in other lists with an element for
+   * each broker. It is also the ordinal of its pod.
+   *
+   * @throws IllegalArgumentException if there is no broker with that id
+   */
+  public int ordinalOfBroker(int id) {
+    int first = brokers.get(0).id();
+    if (id < first || id - first >= brokers.size()) {
+      throw new IllegalArgumentException(
+          "broker " + id + " (expected: " + first + " to " + (first + brokers.size() - 1) + ")");
+    }
+    return id - first;
+  }
+
+  /** Returns the ids of the brokers, in ascending order. */
+  public List<Integer> brokerIds() {
+    return brokers.stream().map(BrokerPlan::id).toList();
+  }
+
   /** Returns the members of the KRaft quorum. It is empty if the cluster uses ZooKeeper. */
   public List<VoterPlan> voters() {
     return quorum.find(QuorumPlan.Kraft.class).map(QuorumPlan.Kraft::voters).orElse(List.of());

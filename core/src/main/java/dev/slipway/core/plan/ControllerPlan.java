@@ -12,8 +12,8 @@ package dev.slipway.core.plan;
 public record ControllerPlan(int id, String name, Endpoint door, String logDir, ConfigFile config)
     implements NodePlan {
   /**
-   * The id of the first controller. Controllers and brokers share one range of ids, and no plan has
-   * so many brokers that one gets this id.
+   * The default id of the first controller. Controllers and brokers share one range of ids, and no
+   * plan has so many brokers that one gets this id.
    */
   public static final int FIRST_ID = 10_000;
 

@@ -3,7 +3,7 @@ package dev.slipway.core.plan;
 /**
  * The plan of one ZooKeeper server.
  *
- * @param id the {@code myid}; 1 for the first server
+ * @param id the {@code myid}; by default, 1 for the first server
  * @param name the name of the pod or folder
  * @param client the address for clients
  * @param peer the address for followers while this server is the leader

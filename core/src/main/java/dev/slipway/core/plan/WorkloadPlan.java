@@ -13,7 +13,7 @@ import java.util.Set;
  * StatefulSet.
  *
  * @param roles the roles of each node: one, or two if brokers are controllers too
- * @param name the name of the StatefulSet and of its headless Service
+ * @param name the name of the StatefulSet
  * @param clientService the name of the Service to which clients inside the cluster connect first
  * @param identity the ServiceAccount of the pods
  * @param uid the user id of the processes
@@ -52,6 +52,11 @@ public record WorkloadPlan(
   /** Returns the workload as an end of a connection. */
   public Party.Nodes party() {
     return new Party.Nodes(role(), identity);
+  }
+
+  /** Returns the name of the headless Service, in which the pods have their DNS names. */
+  public String headlessService() {
+    return asked.layout().headlessService().orElse(name);
   }
 
   /** Returns the number of nodes. */

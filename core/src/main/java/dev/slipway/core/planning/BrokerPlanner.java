@@ -67,27 +67,31 @@ final class BrokerPlanner {
             AdjustedDefaults.ofTarget(
                 inputs.facts().kafkaDefaults(), userSettings, inputs.ofBrokers()));
     List<BrokerPlan> brokers = new ArrayList<>(inputs.brokers());
-    for (int id = 0; id < inputs.brokers(); id++) {
-      List<ListenerEndpoints> endpoints = listenerPlanner.endpoints(id, listeners);
+    for (int ordinal = 0; ordinal < inputs.brokers(); ordinal++) {
+      List<ListenerEndpoints> endpoints = listenerPlanner.endpoints(ordinal, listeners);
       brokers.add(
           new BrokerPlan(
-              id,
-              inputs.names().node(NodeRole.BROKER, id),
+              id(ordinal),
+              inputs.names().node(NodeRole.BROKER, ordinal),
               endpoints,
-              addresses.dataFolder(NodeRole.BROKER, id),
-              config(id, endpoints, defaults, ofTarget)));
+              addresses.dataFolder(NodeRole.BROKER, ordinal),
+              config(ordinal, endpoints, defaults, ofTarget)));
     }
     return brokers;
   }
 
+  private int id(int ordinal) {
+    return inputs.names().layout(NodeRole.BROKER).id(ordinal);
+  }
+
   private NodeConfig config(
-      int id,
+      int ordinal,
       List<ListenerEndpoints> endpoints,
       List<PlannedSetting> defaults,
       Map<String, String> ofTarget) {
-    Optional<Quorum.Listening> ofQuorum = quorum.listening(id);
+    Optional<Quorum.Listening> ofQuorum = quorum.listening(ordinal);
     ConfigBuilder config = new ConfigBuilder();
-    quorum.identify(config, id);
+    quorum.identify(config, id(ordinal));
     config
         .topology(
             "listeners",
@@ -109,7 +113,8 @@ final class BrokerPlanner {
             "listener for traffic between brokers");
     SecuritySettings.add(config, inputs, listeners);
     quorum.configure(config);
-    config.topology("log.dirs", addresses.dataFolder(NodeRole.BROKER, id), "in the node's storage");
+    config.topology(
+        "log.dirs", addresses.dataFolder(NodeRole.BROKER, ordinal), "in the node's storage");
     Map<String, String> userSettings = inputs.spec().kafka().settings();
     if (endpoints.stream()
         .anyMatch(any -> any.advertised().source() == AddressSource.OWN_MACHINE)) {

@@ -6,12 +6,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
@@ -56,11 +58,23 @@ public final class BrokerQuestion {
   public static OptionalInt whoAnswers(
       Endpoint address, ListenerSecurity security, int expected, int brokers, Duration timeout)
       throws IOException {
+    return whoAnswers(
+        address, security, expected, IntStream.range(0, brokers).boxed().toList(), timeout);
+  }
+
+  /** Finds out which of the brokers with these ids has an address; empty if it is none of them. */
+  public static OptionalInt whoAnswers(
+      Endpoint address,
+      ListenerSecurity security,
+      int expected,
+      Collection<Integer> ids,
+      Duration timeout)
+      throws IOException {
     try (KafkaProtocolClient client = KafkaProtocolClient.open(address, security, timeout)) {
       if (isBroker(client, expected)) {
         return OptionalInt.of(expected);
       }
-      for (int id = 0; id < brokers; id++) {
+      for (int id : ids) {
         if (id != expected && isBroker(client, id)) {
           return OptionalInt.of(id);
         }

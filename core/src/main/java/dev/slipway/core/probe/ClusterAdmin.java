@@ -58,6 +58,11 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   void prepareProbes(int brokers, Duration timeout);
 
+  /** Creates the topic that probes write to, for the brokers with these ids in ascending order. */
+  default void prepareProbes(List<Integer> brokers, Duration timeout) {
+    prepareProbes(brokers.size(), timeout);
+  }
+
   /**
    * Checks whether a broker can be restarted.
    *

@@ -185,7 +185,11 @@ public enum ProblemCode {
   /** A feature that the target doesn't support. */
   TARGET_CANNOT("PLAN-100", "Target doesn't support an option"),
   /** A version that isn't available on the target. */
-  TARGET_VERSION("PLAN-101", "Target does not have the version");
+  TARGET_VERSION("PLAN-101", "Target does not have the version"),
+  /** A layout with ids, names, ports or labels that the nodes can't have. */
+  LAYOUT_INVALID("PLAN-110", "Layout is invalid"),
+  /** Another layout than that of the existing nodes. */
+  LAYOUT_CHANGED("PLAN-111", "Layout can't change");
 
   private final String id;
   private final String title;

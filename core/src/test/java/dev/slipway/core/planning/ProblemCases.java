@@ -795,7 +795,17 @@ final class ProblemCases {
         "controllers with an id that is none",
         ProblemCode.CLUSTER_ID_INVALID,
         kraft("3.9.2"),
+        KubernetesFacts.builder().clusterId("größer").build());
+    add(
+        "a first id of brokers that a controller has",
+        ProblemCode.LAYOUT_INVALID,
+        kraft("3.9.2").toBuilder().kafka(k -> k.firstId(10_000)).build(),
         KubernetesFacts.builder().clusterId("orders").build());
+    add(
+        "another first id",
+        ProblemCode.LAYOUT_CHANGED,
+        kafka(k -> k.brokers(3).firstId(100)),
+        KubernetesFacts.builder().deployed(kafka(k -> k.brokers(3))).build());
     add(
         "ZooKeeper given up",
         ProblemCode.KEEPER_CHANGED,

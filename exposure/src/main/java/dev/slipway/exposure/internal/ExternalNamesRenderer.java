@@ -44,7 +44,12 @@ public final class ExternalNamesRenderer implements ExposureRenderer<ExternalNam
       names.add(
           alias(
               context.aliasMetadata(
-                  namespace, given.shares().get(broker.id()).service().orElseThrow()),
+                  namespace,
+                  given
+                      .shares()
+                      .get(context.plan().ordinalOfBroker(broker.id()))
+                      .service()
+                      .orElseThrow()),
               broker.host()));
     }
     for (BootstrapAlias old : given.needs().bootstraps()) {

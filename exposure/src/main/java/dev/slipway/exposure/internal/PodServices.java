@@ -44,7 +44,12 @@ final class PodServices {
   static PodServices of(ListenerPlan listener, RenderContext context) {
     List<One> pods = new ArrayList<>();
     for (BrokerPlan broker : context.plan().brokers()) {
-      Allotment.Share share = listener.allotment().orElseThrow().shares().get(broker.id());
+      Allotment.Share share =
+          listener
+              .allotment()
+              .orElseThrow()
+              .shares()
+              .get(context.plan().ordinalOfBroker(broker.id()));
       pods.add(
           new One(broker.name(), share.service().orElseThrow(), listener.port(), share.port()));
     }

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
 import java.util.ArrayList;
@@ -66,22 +68,22 @@ final class PlaintextProbeScript {
   }
 
   /** Returns the arguments of the script. The label of each target is its index in the list. */
-  static List<String> arguments(List<StrangerPod.Target> targets) {
+  static List<String> arguments(List<StrangerPod.Target> targets, NodeLayout servers) {
     List<String> arguments = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
       StrangerPod.Target target = targets.get(i);
       arguments.add(String.valueOf(i));
       arguments.add(target.address());
       arguments.add(String.valueOf(target.port().number()));
-      arguments.add(probeCommand(target));
+      arguments.add(probeCommand(target, servers));
     }
     return arguments;
   }
 
-  private static String probeCommand(StrangerPod.Target target) {
+  private static String probeCommand(StrangerPod.Target target, NodeLayout servers) {
     if (target.role() == NodeRole.BROKER) {
       return KafkaEntrypoint.API_VERSIONS;
     }
-    return target.port().name().equals("tcp-client") ? STATUS : BEGINNING;
+    return target.port().name().equals(servers.portName(PortSpec.Use.CLIENT)) ? STATUS : BEGINNING;
   }
 }

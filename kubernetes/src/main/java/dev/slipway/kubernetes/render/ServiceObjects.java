@@ -34,7 +34,7 @@ final class ServiceObjects {
    */
   private static HasMetadata headless(Workload workload, RenderContext context) {
     return new ServiceBuilder()
-        .withMetadata(context.metadata(workload.role(), workload.name()))
+        .withMetadata(context.metadata(workload.role(), workload.plan().headlessService()))
         .withNewSpec()
         .withType("ClusterIP")
         .withClusterIP("None")
@@ -73,9 +73,12 @@ final class ServiceObjects {
         .build();
   }
 
-  /** Returns the port for clients inside the Kubernetes cluster. Controllers have only one port. */
+  /**
+   * Returns the port for clients inside the Kubernetes cluster, or that of controllers. It is the
+   * first one.
+   */
   static PortPlan clientPort(Workload workload) {
-    return workload.plan().port("tcp-client").orElseGet(() -> workload.plan().ports().get(0));
+    return workload.plan().ports().get(0);
   }
 
   static ServicePort port(PortPlan port) {

@@ -31,7 +31,7 @@ final class StatefulSetObjects {
         new StatefulSetBuilder()
             .withMetadata(context.metadata(workload.role(), workload.name()))
             .withNewSpec()
-            .withServiceName(workload.name())
+            .withServiceName(workload.plan().headlessService())
             .withReplicas(workload.plan().replicas())
             .withPodManagementPolicy("Parallel")
             .withNewUpdateStrategy()

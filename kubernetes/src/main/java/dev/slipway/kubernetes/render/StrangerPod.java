@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Plaintext.Met;
@@ -113,7 +114,9 @@ public final class StrangerPod {
         .withImage(brokers.plan().image())
         .withImagePullPolicy("IfNotPresent")
         .withCommand(PlaintextProbeScript.command())
-        .withArgs(PlaintextProbeScript.arguments(targets))
+        .withArgs(
+            PlaintextProbeScript.arguments(
+                targets, NodeLayout.of(brokers.cluster().spec(), NodeRole.ZOOKEEPER)))
         .withNewResources()
         .addToRequests("cpu", new Quantity("10m"))
         .addToRequests("memory", new Quantity("64Mi"))

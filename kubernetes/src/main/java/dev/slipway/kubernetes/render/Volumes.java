@@ -5,6 +5,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.image.DataLayout;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.RenderContext;
@@ -69,7 +70,9 @@ final class Volumes {
     if (!(workload.storage() instanceof StorageSpec.Persistent persistent)) {
       return List.of();
     }
-    return List.of(claim(context.selector(workload.role()), metadata(workload), persistent));
+    Map<String, String> labels = context.selector(workload.role());
+    labels.put(Labels.CLUSTER, context.plan().name());
+    return List.of(claim(labels, metadata(workload), persistent));
   }
 
   private static Map<String, String> metadata(Workload workload) {
@@ -80,6 +83,8 @@ final class Volumes {
             ? both.kraft()
             : workload.cluster().quorum();
     Map<String, String> annotations = new TreeMap<>();
+    DataLayout.of(workload.cluster().spec(), workload.role())
+        .ifPresent(layout -> annotations.put(DataLayout.ANNOTATION, layout));
     if (quorum instanceof QuorumPlan.Kraft kraft) {
       kraft.clusterId().ifPresent(id -> annotations.put(Labels.CLUSTER_ID, id));
       if (kraft.canChange()) {

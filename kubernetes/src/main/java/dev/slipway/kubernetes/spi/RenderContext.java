@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.spi;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -29,7 +30,9 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
 
   /** Returns the labels of an object that belongs to the nodes of one kind. */
   public Map<String, String> labels(NodeRole role) {
-    return labels(program(role), role.word(), plan.versionOf(workload(role)));
+    Map<String, String> labels = labels(program(role), role.word(), plan.versionOf(workload(role)));
+    labels.putAll(workload(role).asked().layout().selectorLabels());
+    return labels;
   }
 
   private static String program(NodeRole role) {
@@ -43,7 +46,8 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
 
   /** Returns the labels by which the pods of one kind are selected; they never change. */
   public Map<String, String> selector(NodeRole role) {
-    return selector(role.word());
+    Map<String, String> specified = NodeLayout.of(plan.spec(), role).selectorLabels();
+    return specified.isEmpty() ? selector(role.word()) : new TreeMap<>(specified);
   }
 
   private Map<String, String> selector(String component) {
@@ -80,7 +84,9 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
    * change.
    */
   public Map<String, String> selector(Party.Member member) {
-    return selector(component(member));
+    return member instanceof Party.Nodes nodes
+        ? selector(nodes.role())
+        : selector(((Party.Companion) member).role().word());
   }
 
   /**
@@ -99,12 +105,6 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
         .withLabels(labels(word, word, companion.version()))
         .withAnnotations(annotations())
         .build();
-  }
-
-  private static String component(Party.Member member) {
-    return member instanceof Party.Nodes nodes
-        ? nodes.role().word()
-        : ((Party.Companion) member).role().word();
   }
 
   private CompanionPlan companion(Party.Member member) {

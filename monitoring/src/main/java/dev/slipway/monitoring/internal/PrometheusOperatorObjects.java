@@ -8,9 +8,11 @@ import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +70,20 @@ final class PrometheusOperatorObjects {
     cluster.put("replacement", context.plan().name());
     Map<String, Object> endpoint = new LinkedHashMap<>();
     endpoint.put("port", MonitoringPlan.PORT);
-    endpoint.put("relabelings", List.of(cluster));
+    List<Map<String, Object>> relabelings = new ArrayList<>(List.of(cluster));
+    if (context.plan().workloads().stream()
+        .anyMatch(nodes -> !nodes.asked().layout().selectorLabels().isEmpty())) {
+      // The label of the component may have any value then, but containers are named after their
+      // role.
+      relabelings.add(
+          new TreeMap<>(
+              Map.of(
+                  "sourceLabels",
+                  List.of("__meta_kubernetes_pod_container_name"),
+                  "targetLabel",
+                  "job")));
+    }
+    endpoint.put("relabelings", relabelings);
     spec.put("podMetricsEndpoints", List.of(endpoint));
     return spec;
   }

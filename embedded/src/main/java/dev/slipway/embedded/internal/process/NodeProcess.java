@@ -188,12 +188,12 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /**
-   * Returns a future that completes when each broker in this JVM has the metadata of so many
-   * brokers and of all these topics.
+   * Returns a future that completes when each broker in this JVM has the metadata of these brokers
+   * and of all these topics.
    */
   public CompletableFuture<@Nullable Void> awaitMetadata(
-      int brokers, List<String> topics, Duration timeout) {
-    return request("await-metadata", Integer.toString(brokers), timeout, topics);
+      List<Integer> brokers, List<String> topics, Duration timeout) {
+    return request("await-metadata", ProtocolLine.ids(brokers), timeout, topics);
   }
 
   private CompletableFuture<@Nullable Void> request(

@@ -27,4 +27,9 @@ public final class ProtocolLine {
         .replace("\n", "\\n")
         .replace("\r", "\\r");
   }
+
+  /** Returns the ids of brokers as one field. */
+  public static String ids(List<Integer> brokers) {
+    return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
+  }
 }

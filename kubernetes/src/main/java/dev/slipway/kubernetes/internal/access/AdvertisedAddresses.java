@@ -26,14 +26,17 @@ final class AdvertisedAddresses {
   /** A host name that never resolves (RFC 6761), for a broker that has no address yet. */
   private static final String NOWHERE = "no-address.invalid";
 
+  private final ClusterPlan plan;
   private final ListenerPlan listener;
   private final Map<String, String> kubernetesNodes;
   private final Map<String, List<String>> loadBalancers;
 
   private AdvertisedAddresses(
+      ClusterPlan plan,
       ListenerPlan listener,
       Map<String, String> kubernetesNodes,
       Map<String, List<String>> loadBalancers) {
+    this.plan = plan;
     this.listener = listener;
     this.kubernetesNodes = kubernetesNodes;
     this.loadBalancers = loadBalancers;
@@ -59,7 +62,7 @@ final class AdvertisedAddresses {
             service.getMetadata().getName(), FactsReader.loadBalancerAddresses(service));
       }
     }
-    return new AdvertisedAddresses(listener, kubernetesNodes, loadBalancers);
+    return new AdvertisedAddresses(plan, listener, kubernetesNodes, loadBalancers);
   }
 
   private static boolean any(ClusterPlan plan, ListenerPlan listener, AddressSource source) {
@@ -75,7 +78,8 @@ final class AdvertisedAddresses {
           advertised.portOfMachine().getAsInt());
     }
     if (advertised.source() == AddressSource.LOAD_BALANCER) {
-      Allotment.Share share = listener.allotment().orElseThrow().shares().get(broker.id());
+      Allotment.Share share =
+          listener.allotment().orElseThrow().shares().get(plan.ordinalOfBroker(broker.id()));
       List<String> given = loadBalancers.getOrDefault(share.service().orElseThrow(), List.of());
       String host =
           advertised
@@ -87,7 +91,13 @@ final class AdvertisedAddresses {
     if (advertised.comesLater()) {
       return new Endpoint(
           NOWHERE,
-          listener.allotment().orElseThrow().shares().get(broker.id()).port().orElseThrow());
+          listener
+              .allotment()
+              .orElseThrow()
+              .shares()
+              .get(plan.ordinalOfBroker(broker.id()))
+              .port()
+              .orElseThrow());
     }
     return advertised
         .whenKnown()

@@ -25,13 +25,17 @@ final class ExposedPortAddresses {
   private final EntrancePlan exposedPort;
   private final String namespace;
   private final String domain;
+  private final int firstId;
 
   /**
    * Creates a reader for one exposed port.
    *
    * @param domain the domain of the cluster's DNS names
+   * @param firstId the number of the first pod in a template of hosts
    */
-  ExposedPortAddresses(KubernetesClient client, EntrancePlan exposedPort, String domain) {
+  ExposedPortAddresses(
+      KubernetesClient client, EntrancePlan exposedPort, String domain, int firstId) {
+    this.firstId = firstId;
     this.client = client;
     this.exposedPort = exposedPort;
     this.namespace = exposedPort.of().identity().namespace();
@@ -52,7 +56,10 @@ final class ExposedPortAddresses {
 
   private Endpoint of(Gate podPort, int ordinal) throws IOException {
     Optional<String> given =
-        exposedPort.needs().hostSource().flatMap(source -> source.given(ordinal));
+        exposedPort
+            .needs()
+            .hostSource()
+            .flatMap(source -> source.given(ordinal, firstId + ordinal));
     if (exposedPort.needs() instanceof PortOnEveryMachine) {
       int port =
           podPort

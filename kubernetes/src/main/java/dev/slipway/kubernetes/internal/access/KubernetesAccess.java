@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
@@ -17,6 +18,7 @@ import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
+import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
@@ -101,7 +103,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   @Override
   public Endpoint broker(int id, ListenerPlan listener) {
     return forwarded(
-        new PodPort(plan.brokers().get(id).name(), listener.port()),
+        new PodPort(plan.broker(id).name(), listener.port()),
         0,
         PodNames.namespace(plan, NodeRole.BROKER));
   }
@@ -153,7 +155,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   @Override
   public synchronized Optional<Endpoint> controller(VoterPlan voter) {
     return plan.nodes().stream()
-        .filter(node -> node.id() == voter.id())
+        .filter(node -> !(node instanceof ServerPlan) && node.id() == voter.id())
         .findFirst()
         .map(
             node ->
@@ -269,7 +271,12 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   @Override
   public List<Endpoint> exposedPortAddresses(EntrancePlan exposedPort) throws IOException {
     if (!exposedPort.needs().forwarded()) {
-      return new ExposedPortAddresses(target.client(), exposedPort, domain()).read();
+      return new ExposedPortAddresses(
+              target.client(),
+              exposedPort,
+              domain(),
+              exposedPort.name().equals(EntrancePlan.JMX) ? plan.brokers().get(0).id() : 0)
+          .read();
     }
     List<Endpoint> here = new ArrayList<>();
     for (EntrancePlan.Gate podPort : exposedPort.gates()) {
@@ -325,7 +332,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
    * @return an empty map if the broker does not respond
    */
   public Map<Integer, String> advertised(int port, int broker) {
-    PodPort requested = new PodPort(plan.brokers().get(broker).name(), port);
+    PodPort requested = new PodPort(plan.broker(broker).name(), port);
     Map<Integer, String> addresses = new HashMap<>();
     try (PlainForwarder way = PlainForwarder.open(requested, dialer(NodeRole.BROKER))) {
       BrokerQuestion.advertised(
@@ -427,15 +434,15 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     }
   }
 
-  /** Returns the local ports that the user chose by number, by broker. */
-  private static Map<Integer, Integer> namedPorts(ListenerPlan listener) {
+  /** Returns the local ports that the user chose by number, by broker id. */
+  private Map<Integer, Integer> namedPorts(ListenerPlan listener) {
     Map<Integer, Integer> ports = new HashMap<>();
     if (listener.forwarded()) {
       List<Allotment.Share> shares = listener.allotment().orElseThrow().shares();
       for (int broker = 0; broker < shares.size(); broker++) {
         OptionalInt port = shares.get(broker).port();
         if (port.isPresent()) {
-          ports.put(broker, port.getAsInt());
+          ports.put(plan.brokers().get(broker).id(), port.getAsInt());
         }
       }
     }
@@ -458,13 +465,13 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     Map<Integer, PodPort> targets = new HashMap<>();
     plan.brokers()
         .forEach(broker -> targets.put(broker.id(), new PodPort(broker.name(), listener.port())));
-    String brokers = plan.workload(NodeRole.BROKER).orElseThrow().name();
+    NodeLayout brokers = NodeLayout.of(plan.spec(), NodeRole.BROKER);
     return BrokerForwarder.open(
             listener.kafkaName(), listener.security(), targets, ports, dialer(NodeRole.BROKER))
         .withTls(
             () -> listenerAt(listener.port()).orElse(listener).security().encrypts(),
             this::credentials)
-        .withAddedBrokers(id -> new PodPort(brokers + "-" + id, listener.port()));
+        .withAddedBrokers(id -> new PodPort(brokers.node(brokers.ordinal(id)), listener.port()));
   }
 
   private Dialer dialer(NodeRole role) {

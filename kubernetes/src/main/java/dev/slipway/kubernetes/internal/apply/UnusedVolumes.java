@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.apply;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -26,11 +27,11 @@ public final class UnusedVolumes {
         .all(PersistentVolumeClaim.class)
         .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
         .filter(claim -> claim.getMetadata().getName().matches(".+-" + brokers + "-\\d+"))
-        .filter(claim -> broker(claim) >= plan.brokers().size())
+        .filter(claim -> ordinal(claim) >= plan.brokers().size())
         .toList();
   }
 
-  private static int broker(HasMetadata claim) {
+  private static int ordinal(HasMetadata claim) {
     String name = claim.getMetadata().getName();
     return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
   }
@@ -53,7 +54,10 @@ public final class UnusedVolumes {
               // one.
               admin.replicas().place(List.of(), Duration.ZERO, left -> {});
               List<PartitionReplicas> partitions = admin.replicas().partitions();
-              full.removeIf(claim -> isEmpty(claim, partitions));
+              full.removeIf(
+                  claim ->
+                      isEmpty(
+                          claim, NodeLayout.of(access.plan().spec(), NodeRole.BROKER), partitions));
             } catch (IllegalStateException brokersUnavailable) {
               // All volumes are kept.
             }
@@ -63,7 +67,9 @@ public final class UnusedVolumes {
   }
 
   /** Checks whether no partition has a replica on the volume of this claim. */
-  static boolean isEmpty(HasMetadata claim, List<PartitionReplicas> partitions) {
-    return partitions.stream().noneMatch(partition -> partition.brokers().contains(broker(claim)));
+  static boolean isEmpty(
+      HasMetadata claim, NodeLayout brokers, List<PartitionReplicas> partitions) {
+    return partitions.stream()
+        .noneMatch(partition -> partition.brokers().contains(brokers.id(ordinal(claim))));
   }
 }

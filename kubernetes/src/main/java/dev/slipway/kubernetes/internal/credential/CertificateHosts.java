@@ -44,7 +44,7 @@ record CertificateHosts(KubernetesClient client, SecurityPlan plan) {
     Set<String> hosts = required(listener);
     WorkloadPlan brokers = plan.cluster().workload(NodeRole.BROKER).orElseThrow();
     if (listener.audience() == Audience.CLIENTS) {
-      Stream.of(brokers.clientService(), brokers.name())
+      Stream.of(brokers.clientService(), brokers.headlessService())
           .forEach(service -> hosts.addAll(names(service, brokers.identity().namespace())));
     }
     listener

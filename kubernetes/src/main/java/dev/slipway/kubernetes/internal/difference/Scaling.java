@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
@@ -13,13 +14,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The existing and the planned number of brokers. Their ids begin with 0.
+ * The existing and the planned number of brokers.
  *
- * @param workload the name of the brokers' StatefulSet
+ * @param layout the layout of the brokers
  * @param currentReplicas the existing number, or the planned one if there are no brokers
  * @param desiredReplicas the planned number
  */
-public record Scaling(String workload, int currentReplicas, int desiredReplicas) {
+public record Scaling(NodeLayout layout, int currentReplicas, int desiredReplicas) {
   /**
    * Determines the existing number as the highest one that any source has. The StatefulSet is
    * missing while one of its nodes is stopped, users may have scaled it, and an interrupted change
@@ -31,7 +32,7 @@ public record Scaling(String workload, int currentReplicas, int desiredReplicas)
         DeployedSpec.of(rendered.plan().name(), observed, providers).stream()
             .map(spec -> spec.kafka().brokers());
     return new Scaling(
-        brokers.name(),
+        NodeLayout.of(rendered.plan().spec(), NodeRole.BROKER),
         Stream.concat(seen(brokers.name(), observed), deployed)
             .max(Integer::compare)
             .orElse(brokers.replicas()),
@@ -57,10 +58,16 @@ public record Scaling(String workload, int currentReplicas, int desiredReplicas)
 
   /** Returns the ids of the brokers that are to be removed. */
   public List<Integer> leaving() {
-    return IntStream.range(desiredReplicas, currentReplicas).boxed().toList();
+    return IntStream.range(desiredReplicas, currentReplicas).mapToObj(layout::id).toList();
   }
 
+  /** Checks whether the plan lacks the broker with an id. */
+  public boolean isRemoved(int broker) {
+    return layout.ordinal(broker) >= desiredReplicas;
+  }
+
+  /** Returns the pod of the broker with an id. */
   public String pod(int broker) {
-    return workload + "-" + broker;
+    return layout.node(layout.ordinal(broker));
   }
 }

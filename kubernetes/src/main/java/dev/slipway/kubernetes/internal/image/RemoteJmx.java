@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.image;
 
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.JmxSpec;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.spi.Contribution;
@@ -66,10 +67,12 @@ public final class RemoteJmx {
           .replace("@RIGHTS@", ACCESS_FILE);
 
   private final JmxSpec spec;
+  private final int firstId;
   private final EntrancePlan exposedPort;
 
-  private RemoteJmx(JmxSpec spec, EntrancePlan exposedPort) {
-    this.spec = spec;
+  private RemoteJmx(ClusterPlan plan, EntrancePlan exposedPort) {
+    this.spec = plan.spec().kafka().jmx().orElseThrow();
+    this.firstId = plan.brokers().get(0).id();
     this.exposedPort = exposedPort;
   }
 
@@ -78,9 +81,7 @@ public final class RemoteJmx {
         .plan()
         .workload(NodeRole.BROKER)
         .flatMap(brokers -> context.plan().entrance(brokers.party(), EntrancePlan.JMX))
-        .map(
-            exposedPort ->
-                new RemoteJmx(context.plan().spec().kafka().jmx().orElseThrow(), exposedPort));
+        .map(exposedPort -> new RemoteJmx(context.plan(), exposedPort));
   }
 
   /**
@@ -149,7 +150,7 @@ public final class RemoteJmx {
           .append(' ')
           .append(broker)
           .append(") host='")
-          .append(hosts().get().given(broker).orElse("").replace("'", ""))
+          .append(hosts().get().given(broker, firstId + broker).orElse("").replace("'", ""))
           .append("';;");
     }
     return cases.append(" esac").toString();

@@ -2,9 +2,11 @@ package dev.slipway.kubernetes.internal.image;
 
 import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.QuorumPlan;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -59,6 +61,12 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
       @BEFORE@
       exec "$@"
       """;
+
+  private static final String STORED_ID = "grep -qxF \"cluster.id=$id\" \"$marks\"";
+
+  /** A search for an id whose characters may be escaped in a file of properties. */
+  private static final String ESCAPED_ID =
+      "grep -qxF \"cluster.id=$id\" <(sed 's/\\\\\\(.\\)/\\1/g' \"$marks\")";
 
   private static final String QUORUM = "@QUORUM@\n";
   private static final String MEMBERS = "@MEMBERS@";
@@ -176,14 +184,23 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
   static StartScript formatting(String id, String folder, Membership membership) {
     return new StartScript(
         FORMATTING
-            // An id from ZooKeeper may look like an option. Other scripts stay the same, since a
+            // An id may look like an option. Scripts for ids in Kafka's own format stay the same,
+            // since a
             // change restarts their pods.
-            .replace("--cluster-id ", id.startsWith("-") ? "--cluster-id=" : "--cluster-id ")
+            .replace(
+                "--cluster-id ",
+                id.startsWith("-") || !isUuid(id) ? "--cluster-id=" : "--cluster-id ")
+            .replace(STORED_ID, isUuid(id) ? STORED_ID : ESCAPED_ID)
             .replace(QUORUM, membership.quorum)
             .replace(MEMBERS, membership == Membership.FIXED ? "" : " \"${members[@]}\"")
-            .replace(IDENTITY, membership.identity)
+            .replace(
+                IDENTITY,
+                isUuid(id)
+                    ? membership.identity
+                    : membership.identity.replace("${id:5}", directorySuffix(id)))
             .replace(AUTO_JOIN, membership == Membership.OF_VOLUME_BY_ITSELF ? REJOINING : ""),
-        List.of(id, folder),
+        // Kubernetes expands variables in the command of a container.
+        List.of(id.replace("$", "$$"), folder),
         Optional.empty());
   }
 
@@ -240,8 +257,23 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
     return quorum.members().stream()
         .map(
             member ->
-                member + ":" + String.format(Locale.ROOT, "%05d", member.id()) + id.substring(5))
+                member
+                    + ":"
+                    + String.format(Locale.ROOT, "%05d", member.id())
+                    + directorySuffix(id))
         .collect(Collectors.joining(","));
+  }
+
+  private static boolean isUuid(String id) {
+    return id.matches("[A-Za-z0-9_-]{21}[AQgw]");
+  }
+
+  /** Returns the end of directory ids. An id in another format than Kafka's own is hashed. */
+  private static String directorySuffix(String id) {
+    return isUuid(id)
+        ? id.substring(5)
+        : UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).toString().substring(0, 16)
+            + "A";
   }
 
   /**

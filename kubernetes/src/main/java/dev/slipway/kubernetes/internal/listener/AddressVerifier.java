@@ -4,6 +4,7 @@ import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
+import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.observe.BrokerListeners;
@@ -41,7 +42,7 @@ final class AddressVerifier {
    * @throws NotReadyException if an address does not lead to the broker in time
    */
   void require(int broker, BrokerListeners now, BrokerListeners wanted) {
-    List<ListenerEndpoints> listeners = plan.brokers().get(broker).listeners();
+    List<ListenerEndpoints> listeners = plan.broker(broker).listeners();
     for (int i = 0; i < listeners.size(); i++) {
       ListenerEndpoints listener = listeners.get(i);
       String name = listener.listener();
@@ -100,7 +101,9 @@ final class AddressVerifier {
 
   private Optional<String> whyNot(int broker, Endpoint address, Duration patience) {
     try {
-      OptionalInt met = BrokerQuestion.whoAnswers(address, broker, plan.brokers().size(), patience);
+      OptionalInt met =
+          BrokerQuestion.whoAnswers(
+              address, new ListenerSecurity.Plaintext(), broker, plan.brokerIds(), patience);
       if (met.isEmpty()) {
         return Optional.of("another server responds");
       }

@@ -252,7 +252,7 @@ public final class DynamicListeners {
     Set<Integer> others = new TreeSet<>(admin.replicas().racks().keySet());
     changed.forEach(change -> others.remove(change.broker));
     return others.stream()
-        .filter(id -> id < plan.brokers().size())
+        .filter(plan.brokerIds()::contains)
         .findFirst()
         .orElse(changed.get(0).broker);
   }

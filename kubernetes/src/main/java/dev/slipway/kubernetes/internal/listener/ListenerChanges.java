@@ -40,9 +40,7 @@ public record ListenerChanges(
         .map(
             broker ->
                 new Change(
-                    Action.PATCH,
-                    "Pod " + plan.brokers().get(broker.getKey()).name(),
-                    broker.getValue()))
+                    Action.PATCH, "Pod " + plan.broker(broker.getKey()).name(), broker.getValue()))
         .toList();
   }
 

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
@@ -114,9 +115,7 @@ public final class ClusterIds {
     NodeRole keepers = spec.quorum() instanceof KraftSpec ? NodeRole.CONTROLLER : NodeRole.BROKER;
     return (int)
         claims.stream()
-            .filter(
-                claim ->
-                    keepers.word().equals(claim.getMetadata().getLabels().get(Labels.COMPONENT)))
+            .filter(claim -> NodeLayout.of(spec, keepers).isIn(claim.getMetadata().getLabels()))
             .filter(claim -> annotation(claim, Labels.QUORUM).isPresent())
             .count();
   }

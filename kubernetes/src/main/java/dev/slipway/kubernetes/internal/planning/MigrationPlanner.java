@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.migration.Rehearsal;
@@ -165,13 +166,13 @@ public final class MigrationPlanner implements StagedChange {
 
   private List<Problem> problems(ClusterSpec deployed, ZooKeeperMetadata metadata) {
     return Stream.concat(
-            metadata.problems(deployed.kafka().brokers()).stream(),
+            metadata.problems(deployed).stream(),
             target
                 .client()
                 .persistentVolumeClaims()
                 .inNamespace(spec.namespaces().kafka())
                 .withLabels(Ownership.selector(spec.name()))
-                .withLabel(Labels.COMPONENT, NodeRole.CONTROLLER.word())
+                .withLabel(Labels.COMPONENT, NodeLayout.of(spec, NodeRole.CONTROLLER).component())
                 .list()
                 .getItems()
                 .stream()

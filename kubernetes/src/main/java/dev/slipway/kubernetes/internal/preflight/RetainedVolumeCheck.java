@@ -1,22 +1,27 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.OutdatedPods;
+import dev.slipway.kubernetes.internal.image.DataLayout;
 import dev.slipway.kubernetes.internal.observe.ClusterIds;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -65,17 +70,49 @@ public final class RetainedVolumeCheck {
     }
   }
 
+  /** Refuses volumes of another layout. Nodes would start empty beside their data. */
+  private static void checkLayout(RenderedPlan rendered, ExistingObjects observed) {
+    ClusterSpec spec = rendered.plan().spec();
+    for (PersistentVolumeClaim claim : observed.all(PersistentVolumeClaim.class).toList()) {
+      ObjectMeta metadata = claim.getMetadata();
+      Optional<String> stored =
+          Optional.ofNullable(metadata.getAnnotations()).map(all -> all.get(DataLayout.ANNOTATION));
+      for (WorkloadPlan nodes : rendered.plan().workloads()) {
+        boolean isOwn =
+            isOf(rendered, nodes.role(), metadata.getLabels())
+                || metadata.getName().matches(".+-" + nodes.name() + "-\\d+")
+                || (stored.isEmpty()
+                    && NodeLayout.byDefault(spec.name(), nodes.role()).isIn(metadata.getLabels()));
+        Optional<String> planned = DataLayout.of(spec, nodes.role());
+        if (isOwn
+            && metadata.getDeletionTimestamp() == null
+            && !Ownership.isOfMonitoring(claim)
+            && !stored.equals(planned)) {
+          throw new ApplyException(
+              "Cluster '%s': %s has data of the layout %s (expected: %s, as in %s.layout); nothing was changed\n  fix: deploy the former layout, or delete the volumes with their data"
+                  .formatted(
+                      spec.name(),
+                      Ownership.named(claim),
+                      stored.orElse("by default"),
+                      planned.orElse("the default"),
+                      nodes.role().program()));
+        }
+      }
+    }
+  }
+
   public static void check(RenderedPlan rendered, ExistingObjects observed) {
+    checkLayout(rendered, observed);
     WorkloadPlan keepers = rendered.plan().workloads().get(0);
-    if (runs(observed, keepers.role())
-        || runs(observed, NodeRole.BROKER)
-        || kept(observed, NodeRole.BROKER) == 0) {
+    if (runs(rendered, observed, keepers.role())
+        || runs(rendered, observed, NodeRole.BROKER)
+        || kept(rendered, observed, NodeRole.BROKER) == 0) {
       return;
     }
     long strange =
-        claims(observed)
+        claims(rendered, observed)
             // A migration to KRaft leaves the volumes of ZooKeeper.
-            .filter(claim -> !isOf(NodeRole.ZOOKEEPER, claim.getMetadata().getLabels()))
+            .filter(claim -> !isOf(rendered, NodeRole.ZOOKEEPER, claim.getMetadata().getLabels()))
             .filter(claim -> !ClusterIds.of(claim).equals(rendered.plan().clusterId()))
             .count();
     if (strange > 0) {
@@ -87,7 +124,7 @@ public final class RetainedVolumeCheck {
               + " cluster)",
           "deploy the former specification");
     }
-    long kept = kept(observed, keepers.role());
+    long kept = kept(rendered, observed, keepers.role());
     if (keepers.role() == NodeRole.ZOOKEEPER && kept > 0 && kept < keepers.fewest()) {
       throw lost(
           rendered,
@@ -132,10 +169,10 @@ public final class RetainedVolumeCheck {
    */
   public static List<String> unused(RenderedPlan rendered, ExistingObjects observed) {
     List<String> nodes = PodNames.nodes(rendered.plan(), NodeRole.BROKER);
-    return runs(observed, NodeRole.BROKER)
+    return runs(rendered, observed, NodeRole.BROKER)
         ? List.of()
-        : claims(observed)
-            .filter(claim -> isOf(NodeRole.BROKER, claim.getMetadata().getLabels()))
+        : claims(rendered, observed)
+            .filter(claim -> isOf(rendered, NodeRole.BROKER, claim.getMetadata().getLabels()))
             .map(claim -> claim.getMetadata().getName())
             .filter(claim -> nodes.stream().noneMatch(node -> claim.endsWith("-" + node)))
             .sorted()
@@ -148,7 +185,7 @@ public final class RetainedVolumeCheck {
         "Cluster '"
             + rendered.plan().name()
             + "': volumes of "
-            + kept(observed, NodeRole.BROKER)
+            + kept(rendered, observed, NodeRole.BROKER)
             + " brokers were kept, but "
             + others
             + "; nothing was changed\n  fix: "
@@ -162,28 +199,31 @@ public final class RetainedVolumeCheck {
    * Checks whether nodes of a role exist. While one of them is stopped, their StatefulSet is
    * missing, but the other pods run.
    */
-  private static boolean runs(ExistingObjects observed, NodeRole role) {
+  private static boolean runs(RenderedPlan rendered, ExistingObjects observed, NodeRole role) {
     return Stream.concat(observed.all(StatefulSet.class), observed.all(Pod.class))
         .map(HasMetadata::getMetadata)
         .filter(there -> there.getDeletionTimestamp() == null)
-        .anyMatch(there -> isOf(role, there.getLabels()));
+        .anyMatch(there -> isOf(rendered, role, there.getLabels()));
   }
 
-  private static long kept(ExistingObjects observed, NodeRole role) {
-    return claims(observed).filter(claim -> isOf(role, claim.getMetadata().getLabels())).count();
+  private static long kept(RenderedPlan rendered, ExistingObjects observed, NodeRole role) {
+    return claims(rendered, observed)
+        .filter(claim -> isOf(rendered, role, claim.getMetadata().getLabels()))
+        .count();
   }
 
-  private static Stream<PersistentVolumeClaim> claims(ExistingObjects observed) {
+  private static Stream<PersistentVolumeClaim> claims(
+      RenderedPlan rendered, ExistingObjects observed) {
     return observed
         .all(PersistentVolumeClaim.class)
         .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
         .filter(
             claim ->
                 Stream.of(NodeRole.values())
-                    .anyMatch(role -> isOf(role, claim.getMetadata().getLabels())));
+                    .anyMatch(role -> isOf(rendered, role, claim.getMetadata().getLabels())));
   }
 
-  private static boolean isOf(NodeRole role, Map<String, String> labels) {
-    return role.word().equals(labels.get(Labels.COMPONENT));
+  private static boolean isOf(RenderedPlan rendered, NodeRole role, Map<String, String> labels) {
+    return NodeLayout.of(rendered.plan().spec(), role).isIn(labels);
   }
 }

@@ -106,7 +106,11 @@ public final class UnsupportedChanges {
     boolean ofQuorum =
         plan.workload(NodeRole.BROKER).orElseThrow().roles().contains(NodeRole.CONTROLLER);
     if (ofQuorum && scaling.desiredReplicas() != scaling.currentReplicas()) {
-      controllers(plan, "StatefulSet " + scaling.workload(), scaling.currentReplicas(), refused);
+      controllers(
+          plan,
+          "StatefulSet " + scaling.layout().statefulSet(),
+          scaling.currentReplicas(),
+          refused);
     }
   }
 

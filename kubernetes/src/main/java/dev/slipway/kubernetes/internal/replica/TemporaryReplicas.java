@@ -22,17 +22,17 @@ public record TemporaryReplicas(
   /**
    * Adds the replicas, and returns when they are in sync.
    *
-   * @param brokers the planned number of brokers; those with higher ids are removed
+   * @param brokers the ids of the planned brokers; others are removed
    * @throws IllegalStateException if the broker with the only replica of a partition isn't
    *     registered
    */
-  public void give(int brokers) {
+  public void give(List<Integer> brokers) {
     Map<Integer, String> serving = replicas.racks();
     List<PartitionReplicas> alone =
         replicas.partitions().stream()
             .filter(partition -> partition.brokers().size() == 1 && !partition.isOfProbes())
             // A partition whose only broker was removed can't be copied.
-            .filter(partition -> partition.brokers().get(0) < brokers)
+            .filter(partition -> brokers.contains(partition.brokers().get(0)))
             .toList();
     alone.stream()
         .filter(partition -> !serving.containsKey(partition.brokers().get(0)))

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
-
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
@@ -114,9 +114,8 @@ final class BeginMigrationPhase implements DeploymentStep {
         .all(PersistentVolumeClaim.class)
         .filter(
             claim ->
-                NodeRole.BROKER
-                    .word()
-                    .equals(claim.getMetadata().getLabels().get(Labels.COMPONENT)))
+                NodeLayout.of(rollout.plan().spec(), NodeRole.BROKER)
+                    .isIn(claim.getMetadata().getLabels()))
         .forEach(
             claim -> client.resource(claim).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
   }

@@ -113,7 +113,7 @@ public final class BrokerConfigurator {
     }
     new TemporaryReplicas(admin.replicas(), throttle, tracker).takeBack();
     TopicSettings.deleteLeftOut(plan, admin, notes, tracker.left());
-    admin.prepareProbes(plan.brokers().size(), PROBES);
+    admin.prepareProbes(plan.brokerIds(), PROBES);
     throttle.keep(
         admin.replicas(),
         plan.topics().stream().map(TopicPlan::name).toList(),

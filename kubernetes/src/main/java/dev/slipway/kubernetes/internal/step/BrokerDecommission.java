@@ -30,7 +30,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -124,14 +123,13 @@ public final class BrokerDecommission {
    */
   private void requireServing(List<PartitionReplicas> partitions, Map<Integer, String> serving) {
     List<Integer> away =
-        IntStream.range(0, scaling.currentReplicas())
+        scaling.layout().ids(scaling.currentReplicas()).stream()
             .filter(broker -> !serving.containsKey(broker))
             .filter(
                 broker ->
-                    broker < scaling.desiredReplicas()
+                    !scaling.isRemoved(broker)
                         || partitions.stream()
                             .anyMatch(partition -> partition.brokers().contains(broker)))
-            .boxed()
             .toList();
     if (!away.isEmpty()) {
       throw new ApplyException(
@@ -301,7 +299,7 @@ public final class BrokerDecommission {
   private List<Integer> gone() {
     return throttle.notes().read(AnnotationKey.LEAVING).stream()
         .map(Integer::valueOf)
-        .filter(broker -> broker >= scaling.desiredReplicas())
+        .filter(scaling::isRemoved)
         .sorted()
         .toList();
   }

@@ -30,7 +30,8 @@ final class DrainBrokers implements DeploymentStep {
   @Override
   public boolean hasWork(ClusterInspection cluster) {
     return cluster.annotation(AnnotationKey.LEAVING).stream()
-        .anyMatch(broker -> Integer.parseInt(broker) >= cluster.plan().brokers().size());
+        .map(Integer::valueOf)
+        .anyMatch(cluster.difference().scaling()::isRemoved);
   }
 
   @Override

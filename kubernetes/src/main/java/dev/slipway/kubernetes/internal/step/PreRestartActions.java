@@ -103,8 +103,7 @@ public record PreRestartActions(
       }
       new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
       if (singleReplicas) {
-        new TemporaryReplicas(admin.replicas(), throttle, tracker)
-            .give(access.plan().brokers().size());
+        new TemporaryReplicas(admin.replicas(), throttle, tracker).give(access.plan().brokerIds());
       }
     } catch (IllegalStateException | IllegalArgumentException e) {
       throw new NotReadyException(

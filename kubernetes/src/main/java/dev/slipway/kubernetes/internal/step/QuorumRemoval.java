@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
@@ -86,7 +87,7 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
             .resources(kind)
             .inNamespace(namespace)
             .withLabels(Ownership.selector(stored.name()))
-            .withLabel(Labels.COMPONENT, role.word());
+            .withLabel(Labels.COMPONENT, NodeLayout.of(stored, role).component());
     for (List<T> left = objects.list().getItems();
         !left.isEmpty();
         left = objects.list().getItems()) {

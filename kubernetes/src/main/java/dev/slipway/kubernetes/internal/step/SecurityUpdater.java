@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.credential.CertificateExpiry;
+import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -227,7 +229,9 @@ public final class SecurityUpdater {
       incomplete = access.quorum(kraft.voters(), RESPONSE).whyNotWhole();
     }
     // The workload with the controllers is the first one.
-    int regular = plan.cluster().workloads().get(0).port("tcp-controller").orElseThrow().number();
+    int regular =
+        NodeLayout.of(plan.cluster().spec(), plan.cluster().workloads().get(0).role())
+            .port(PortSpec.Use.CONTROLLER);
     admin.ensureMemberListeners(
         kraft.voters(),
         Map.of(

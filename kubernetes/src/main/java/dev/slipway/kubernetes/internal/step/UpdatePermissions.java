@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 
@@ -47,9 +47,8 @@ final class UpdatePermissions implements DeploymentStep {
             .filter(PodHealth::isReady)
             .filter(
                 pod ->
-                    NodeRole.BROKER
-                        .word()
-                        .equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
+                    NodeLayout.of(rollout.plan().spec(), NodeRole.BROKER)
+                        .isIn(pod.getMetadata().getLabels()))
             .count();
     return ready > 0 && ready < deployed;
   }

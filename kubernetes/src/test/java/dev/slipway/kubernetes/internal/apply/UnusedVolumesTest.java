@@ -3,7 +3,9 @@ package dev.slipway.kubernetes.internal.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -41,8 +43,17 @@ class UnusedVolumesTest {
             new PartitionReplicas("orders", 0, List.of(0, 1), 0),
             new PartitionReplicas("orders", 1, List.of(2, 3), 0));
 
-    assertThat(UnusedVolumes.isEmpty(claim("broker-3"), partitions)).isFalse();
-    assertThat(UnusedVolumes.isEmpty(claim("broker-10"), partitions)).isTrue();
+    NodeLayout brokers = NodeLayout.byDefault("c", NodeRole.BROKER);
+    NodeLayout fromTwo =
+        NodeLayout.of(
+            ClusterSpec.builder()
+                .zookeeper(servers -> servers.servers(1))
+                .kafka(kafka -> kafka.brokers(1).firstId(2))
+                .build(),
+            NodeRole.BROKER);
+    assertThat(UnusedVolumes.isEmpty(claim("broker-1"), fromTwo, partitions)).isFalse();
+    assertThat(UnusedVolumes.isEmpty(claim("broker-3"), brokers, partitions)).isFalse();
+    assertThat(UnusedVolumes.isEmpty(claim("broker-10"), brokers, partitions)).isTrue();
   }
 
   private static PersistentVolumeClaim claim(String node) {

@@ -1,6 +1,7 @@
 package dev.slipway.node.internal.line;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A request of another JVM.
@@ -40,5 +41,10 @@ public record Request(List<String> fields, EventWriter responses) {
   /** Responds that the request has failed. */
   public void failed(Throwable failure) {
     responses.error(number(), Reason.of(failure));
+  }
+
+  /** Returns an argument that has ids of brokers, separated by commas. */
+  public List<Integer> ids(int index) {
+    return Stream.of(argument(index).split(",", -1)).map(Integer::valueOf).toList();
   }
 }

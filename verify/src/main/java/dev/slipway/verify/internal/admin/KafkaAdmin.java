@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -100,6 +101,11 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public void prepareProbes(int brokers, Duration timeout) {
+    prepareProbes(IntStream.range(0, brokers).boxed().toList(), timeout);
+  }
+
+  @Override
+  public void prepareProbes(List<Integer> brokers, Duration timeout) {
     try {
       new ProbeTopic(admin, brokers).ensure(Deadline.in(timeout));
     } catch (ExecutionException | TimeoutException leftToTheFirstVerification) {

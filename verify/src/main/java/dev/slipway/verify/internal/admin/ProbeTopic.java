@@ -34,15 +34,18 @@ public final class ProbeTopic {
   private static final int REPLICAS = 3;
 
   private final Admin admin;
+  private final List<Integer> ids;
   private final int brokers;
 
-  public ProbeTopic(Admin admin, int brokers) {
+  /** Creates the topic of the brokers with these ids, which get the partitions in this order. */
+  public ProbeTopic(Admin admin, List<Integer> ids) {
     this.admin = admin;
-    this.brokers = brokers;
+    this.ids = ids;
+    this.brokers = ids.size();
   }
 
-  public static TopicPartition partition(int broker) {
-    return new TopicPartition(ClusterPlan.PROBE_TOPIC, broker);
+  public static TopicPartition partition(int ordinal) {
+    return new TopicPartition(ClusterPlan.PROBE_TOPIC, ordinal);
   }
 
   /**
@@ -111,7 +114,7 @@ public final class ProbeTopic {
     for (TopicPartitionInfo partition : there) {
       int broker = partition.partition();
       if (broker < brokers
-          && (partition.replicas().get(0).id() != broker
+          && (partition.replicas().get(0).id() != ids.get(broker)
               || partition.replicas().size() != homes.get(broker).size())) {
         misplaced.put(
             partition(broker), Optional.of(new NewPartitionReassignment(homes.get(broker))));
@@ -145,11 +148,11 @@ public final class ProbeTopic {
   private List<List<Integer>> replicas() {
     List<List<Integer>> replicas = new ArrayList<>();
     for (int broker = 0; broker < brokers; broker++) {
-      List<Integer> ids = new ArrayList<>();
+      List<Integer> ofPartition = new ArrayList<>();
       for (int i = 0; i < Math.min(REPLICAS, brokers); i++) {
-        ids.add((broker + i) % brokers);
+        ofPartition.add(ids.get((broker + i) % brokers));
       }
-      replicas.add(ids);
+      replicas.add(ofPartition);
     }
     return replicas;
   }
@@ -168,8 +171,9 @@ public final class ProbeTopic {
         leaders -> leaders.size() == brokers && preferred(leaders));
   }
 
-  private static boolean preferred(Map<Integer, Integer> leaders) {
-    return leaders.entrySet().stream().allMatch(entry -> entry.getKey().equals(entry.getValue()));
+  private boolean preferred(Map<Integer, Integer> leaders) {
+    return leaders.entrySet().stream()
+        .allMatch(entry -> ids.get(entry.getKey()).equals(entry.getValue()));
   }
 
   private Map<Integer, Integer> currentLeaders(Deadline deadline) {
@@ -195,7 +199,7 @@ public final class ProbeTopic {
     Set<TopicPartition> misplaced = new HashSet<>();
     leaders.forEach(
         (partition, leader) -> {
-          if (!partition.equals(leader)) {
+          if (!ids.get(partition).equals(leader)) {
             misplaced.add(partition(partition));
           }
         });

@@ -2,10 +2,10 @@ package dev.slipway.core.planning.internal.address;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import java.util.Optional;
 
@@ -47,19 +47,19 @@ public interface AddressScheme {
 
   /** The ports of a ZooKeeper server. */
   enum ServerPort {
-    CLIENT(0, KubernetesPorts.ZOOKEEPER_CLIENT),
-    PEER(1, KubernetesPorts.ZOOKEEPER_PEER),
-    ELECTION(2, KubernetesPorts.ZOOKEEPER_ELECTION);
+    CLIENT(0, Use.CLIENT),
+    PEER(1, Use.PEER),
+    ELECTION(2, Use.ELECTION);
 
     /** The number of ports of a server. */
     static final int COUNT = 3;
 
     private final int place;
-    private final int port;
+    private final Use use;
 
-    ServerPort(int place, int port) {
+    ServerPort(int place, Use use) {
       this.place = place;
-      this.port = port;
+      this.use = use;
     }
 
     /** Returns the index of the port among those of a server. */
@@ -67,9 +67,8 @@ public interface AddressScheme {
       return place;
     }
 
-    /** Returns the port number on Kubernetes. */
-    public int port() {
-      return port;
+    Use use() {
+      return use;
     }
   }
 }

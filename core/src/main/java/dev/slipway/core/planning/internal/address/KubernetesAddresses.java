@@ -1,11 +1,12 @@
 package dev.slipway.core.planning.internal.address;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.planning.internal.input.KubernetesPorts;
+import dev.slipway.core.planning.internal.address.AddressScheme.ServerPort;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ResourceNames;
 import dev.slipway.core.planning.internal.input.SecurityStage;
@@ -16,10 +17,8 @@ import java.util.Optional;
  * StatefulSet, with the same ports in every pod.
  */
 public final class KubernetesAddresses implements AddressScheme {
-  // Subfolders, since a new volume contains lost+found, which Kafka would treat as an invalid
-  // partition.
-  private static final String ZOOKEEPER_DATA = "/data/zookeeper";
-  private static final String KAFKA_DATA = "/var/lib/kafka/data/logs";
+  private static final String ZOOKEEPER_VOLUME = "/data/";
+  private static final String KAFKA_VOLUME = "/var/lib/kafka/data/";
 
   private final ResourceNames names;
   private final String domain;
@@ -32,13 +31,14 @@ public final class KubernetesAddresses implements AddressScheme {
     this.controllerPort =
         SecurityStage.of(inputs).usesTemporaryListeners()
             ? SecurityPlan.MIGRATION_CONTROLLER_PORT
-            : KubernetesPorts.CONTROLLER;
-    this.controllers = inputs.kraft().isPresent() ? NodeRole.CONTROLLER : NodeRole.BROKER;
+            : inputs.layoutOfVoters().port(Use.CONTROLLER);
+    this.controllers = inputs.layoutOfVoters().role();
   }
 
   @Override
   public Endpoint server(int ordinal, ServerPort port) {
-    return new Endpoint(host(NodeRole.ZOOKEEPER, ordinal), port.port());
+    return new Endpoint(
+        host(NodeRole.ZOOKEEPER, ordinal), names.layout(NodeRole.ZOOKEEPER).port(port.use()));
   }
 
   @Override
@@ -63,7 +63,8 @@ public final class KubernetesAddresses implements AddressScheme {
 
   @Override
   public String dataFolder(NodeRole role, int ordinal) {
-    return role == NodeRole.ZOOKEEPER ? ZOOKEEPER_DATA : KAFKA_DATA;
+    return (role == NodeRole.ZOOKEEPER ? ZOOKEEPER_VOLUME : KAFKA_VOLUME)
+        + names.layout(role).dataFolder();
   }
 
   @Override
@@ -76,6 +77,6 @@ public final class KubernetesAddresses implements AddressScheme {
   }
 
   private String service(NodeRole role) {
-    return names.workload(role) + "." + names.namespace(role) + ".svc." + domain;
+    return names.layout(role).headlessService() + "." + names.namespace(role) + ".svc." + domain;
   }
 }

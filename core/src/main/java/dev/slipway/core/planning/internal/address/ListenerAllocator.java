@@ -84,7 +84,8 @@ public final class ListenerAllocator {
     IntFunction<Optional<String>> given =
         needs
             .hostSource()
-            .<IntFunction<Optional<String>>>map(hosts -> hosts::given)
+            .<IntFunction<Optional<String>>>map(
+                hosts -> broker -> inputs.hostOfBroker(hosts, broker))
             .orElse(broker -> Optional.empty());
     return shares(
         broker -> {
@@ -139,7 +140,7 @@ public final class ListenerAllocator {
 
     @Override
     public List<Share> portOnEveryMachine(PortOnEveryMachine needs) {
-      IntFunction<Optional<String>> given = needs.host()::given;
+      IntFunction<Optional<String>> given = broker -> inputs.hostOfBroker(needs.host(), broker);
       IntFunction<String> hosts =
           needs.host() instanceof HostSource.OfNodes nodes
               ? ofKubernetesNodes(nodes)::get
@@ -233,7 +234,7 @@ public final class ListenerAllocator {
 
     @Override
     public List<Share> givenAddress(GivenAddress needs) {
-      IntFunction<Optional<String>> given = needs.host()::given;
+      IntFunction<Optional<String>> given = broker -> inputs.hostOfBroker(needs.host(), broker);
       AddressSource source = source(needs.host());
       return shares(
           broker -> {

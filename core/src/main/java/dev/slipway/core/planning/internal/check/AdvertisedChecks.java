@@ -11,6 +11,7 @@ import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.address.NodeAddresses;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -166,7 +167,11 @@ public final class AdvertisedChecks {
       }
       return;
     }
-    boolean given = source != null && source.given(broker.id()).isPresent();
+    boolean given =
+        source != null
+            && inputs
+                .hostOfBroker(source, inputs.names().layout(NodeRole.BROKER).ordinal(broker.id()))
+                .isPresent();
     if (given && LOOPBACK_HOSTS.contains(host)) {
       SpecifiedValue specified = advertised(listener, broker, source, host);
       problems.warning(

@@ -14,7 +14,6 @@ import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
-import dev.slipway.core.planning.internal.quorum.WorkloadPlanner;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.List;
 import java.util.stream.Stream;
@@ -65,7 +64,8 @@ public final class MeshChecks {
         .reservedUid()
         .ifPresent(
             uid -> {
-              if (uid == WorkloadPlanner.UID) {
+              if (inputs.nodes().keySet().stream()
+                  .anyMatch(role -> inputs.names().layout(role).userId() == uid)) {
                 problems.error(
                     ProblemCode.MESH_UID_RESERVED,
                     "mesh",

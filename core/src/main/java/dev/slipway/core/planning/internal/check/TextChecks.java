@@ -122,6 +122,18 @@ final class TextChecks {
               TextSyntax::isTopic,
               "letters, digits, dots, underscores and hyphens",
               "use a key that kubectl describe secret shows");
+      case PORT_NAME ->
+          new Rule(
+              ProblemCode.LAYOUT_INVALID,
+              TextSyntax::isPortName,
+              "at most 15 lower-case letters, digits and single hyphens between them, with a letter",
+              "rename the port");
+      case FOLDER_NAME ->
+          new Rule(
+              ProblemCode.LAYOUT_INVALID,
+              TextSyntax::isTopic,
+              "one name of letters, digits, dots, underscores and hyphens",
+              "use the name of the folder at the top of the volume, such as data");
       case URL ->
           new Rule(
               ProblemCode.TEXT_INVALID,

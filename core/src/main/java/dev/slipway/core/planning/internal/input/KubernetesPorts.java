@@ -2,18 +2,6 @@ package dev.slipway.core.planning.internal.input;
 
 /** The port numbers on Kubernetes, where each pod has an address of its own. */
 public final class KubernetesPorts {
-  /** The client port of ZooKeeper. */
-  public static final int ZOOKEEPER_CLIENT = 2181;
-
-  /** The port for ZooKeeper followers. */
-  public static final int ZOOKEEPER_PEER = 2888;
-
-  /** The port for ZooKeeper's leader election. */
-  public static final int ZOOKEEPER_ELECTION = 3888;
-
-  /** The port of KRaft controllers. */
-  public static final int CONTROLLER = 9090;
-
   /** The port of the brokers' temporary listener during a migration between plaintext and TLS. */
   public static final int MIGRATION = 9088;
 

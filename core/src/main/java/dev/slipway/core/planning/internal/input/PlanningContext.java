@@ -1,12 +1,15 @@
 package dev.slipway.core.planning.internal.input;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.facts.TargetFacts;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
+import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MeshRules.Outsiders;
@@ -14,6 +17,7 @@ import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ZooKeeperSpec;
@@ -57,7 +61,7 @@ public record PlanningContext(
     return new PlanningContext(
         spec,
         facts,
-        new ResourceNames(spec),
+        new ResourceNames(spec, facts instanceof KubernetesFacts),
         ListenerNeeds.of(spec),
         facts.ignored().contains(Feature.MONITORING) ? Optional.empty() : spec.monitoring(),
         facts.ignored().contains(Feature.SECURITY) ? Optional.empty() : spec.security(),
@@ -78,7 +82,7 @@ public record PlanningContext(
                         EntrancePlan.OUTSIDE,
                         new Party.Nodes(NodeRole.ZOOKEEPER, names.identity(NodeRole.ZOOKEEPER)),
                         nodes(NodeRole.ZOOKEEPER, servers()),
-                        KubernetesPorts.ZOOKEEPER_CLIENT,
+                        names.layout(NodeRole.ZOOKEEPER).port(Use.CLIENT),
                         exposure)));
     spec.kafka()
         .jmx()
@@ -183,5 +187,15 @@ public record PlanningContext(
     return spec.quorum() instanceof ZooKeeperSpec zookeeper
         ? Optional.of(zookeeper)
         : Optional.empty();
+  }
+
+  /** Returns the layout of the nodes that are KRaft controllers, which may be the brokers. */
+  public NodeLayout layoutOfVoters() {
+    return names.layout(kraft().isPresent() ? NodeRole.CONTROLLER : NodeRole.BROKER);
+  }
+
+  /** Returns the specified host of a broker. */
+  public Optional<String> hostOfBroker(HostSource hosts, int ordinal) {
+    return hosts.given(ordinal, names.layout(NodeRole.BROKER).id(ordinal));
   }
 }

@@ -1,11 +1,15 @@
 package dev.slipway.core.planning.internal.input;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.NodeRole;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 
-/** Derives the names of all resources from the name of the cluster, the role and the ordinal. */
+/** Derives the names of all resources from the layouts and the ordinals. */
 public final class ResourceNames {
   /**
    * The maximum length of a DNS label (RFC 1123), and therefore of the name of a Service or a pod
@@ -20,32 +24,30 @@ public final class ResourceNames {
   public static final int STATEFUL_SET_LENGTH = LABEL_LENGTH - 11;
 
   private final ClusterSpec spec;
-  private final String servers;
-  private final String controllers;
-  private final String brokers;
+  private final Map<NodeRole, NodeLayout> layouts = new EnumMap<>(NodeRole.class);
 
-  /** Creates the names of the workloads in advance, since they are needed many times. */
-  ResourceNames(ClusterSpec spec) {
+  /** Creates the layouts in advance, since they are needed many times. */
+  ResourceNames(ClusterSpec spec, boolean hasPods) {
     this.spec = spec;
-    this.servers = spec.name() + "-" + NodeRole.ZOOKEEPER.word();
-    this.controllers = spec.name() + "-" + NodeRole.CONTROLLER.word();
-    this.brokers = spec.name() + "-" + NodeRole.BROKER.word();
+    for (NodeRole role : NodeRole.values()) {
+      layouts.put(role, hasPods ? NodeLayout.of(spec, role) : NodeLayout.ofProcesses(spec, role));
+    }
+  }
+
+  public NodeLayout layout(NodeRole role) {
+    return Objects.requireNonNull(layouts.get(role));
   }
 
   public String workload(NodeRole role) {
-    return switch (role) {
-      case ZOOKEEPER -> servers;
-      case CONTROLLER -> controllers;
-      case BROKER -> brokers;
-    };
+    return layout(role).statefulSet();
   }
 
   public String node(NodeRole role, int ordinal) {
-    return workload(role) + "-" + ordinal;
+    return layout(role).node(ordinal);
   }
 
   public String clientService(NodeRole role) {
-    return role == NodeRole.BROKER ? spec.name() + "-bootstrap" : workload(role) + "-client";
+    return layout(role).clientService();
   }
 
   public String externalService(int broker, String listener) {

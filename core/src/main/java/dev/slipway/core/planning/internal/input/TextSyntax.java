@@ -222,4 +222,8 @@ public final class TextSyntax {
   public static boolean isTopic(String name) {
     return TOPIC.matcher(name).matches() && !name.equals(".") && !name.equals("..");
   }
+
+  public static boolean isPortName(String name) {
+    return name.length() <= 15 && name.matches("(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*");
+  }
 }

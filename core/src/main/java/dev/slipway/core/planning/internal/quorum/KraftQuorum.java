@@ -3,6 +3,7 @@ package dev.slipway.core.planning.internal.quorum;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -15,7 +16,6 @@ import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.plan.TrafficEdge.Reason;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.planning.internal.address.AddressScheme;
-import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
@@ -66,9 +66,11 @@ public final class KraftQuorum implements Quorum {
   }
 
   private List<VoterPlan> voters(int count) {
-    int first = own.isPresent() ? ControllerPlan.FIRST_ID : 0;
+
     return IntStream.range(0, count)
-        .mapToObj(ordinal -> new VoterPlan(first + ordinal, addresses.controller(ordinal)))
+        .mapToObj(
+            ordinal ->
+                new VoterPlan(inputs.layoutOfVoters().id(ordinal), addresses.controller(ordinal)))
         .toList();
   }
 
@@ -133,9 +135,9 @@ public final class KraftQuorum implements Quorum {
         : List.of(LISTENER, SecurityPlan.MIGRATION_CONTROLLER);
   }
 
-  private static int port(String listener) {
+  private int port(String listener) {
     return listener.equals(LISTENER)
-        ? KubernetesPorts.CONTROLLER
+        ? inputs.layoutOfVoters().port(Use.CONTROLLER)
         : SecurityPlan.MIGRATION_CONTROLLER_PORT;
   }
 
@@ -171,7 +173,7 @@ public final class KraftQuorum implements Quorum {
   @Override
   public void check(ProblemList problems) {
     if (inputs.facts() instanceof KubernetesFacts) {
-      QuorumChecks.clusterId(clusterId().orElse(""), problems);
+      QuorumChecks.clusterId(clusterId().orElse(""), inputs.spec().kafka().version(), problems);
     }
     if (own.isEmpty()) {
       QuorumChecks.controllers("kafka.brokers", inputs.spec().kafka(), problems);
@@ -226,11 +228,11 @@ public final class KraftQuorum implements Quorum {
   }
 
   @Override
-  public Optional<Listening> listening(int broker) {
+  public Optional<Listening> listening(int ordinal) {
     return Optional.of(
         new Listening(
             protocols(),
-            own.isPresent() ? Optional.empty() : Optional.of(listeners(voters.get(broker)))));
+            own.isPresent() ? Optional.empty() : Optional.of(listeners(voters.get(ordinal)))));
   }
 
   @Override
@@ -277,7 +279,9 @@ public final class KraftQuorum implements Quorum {
             .map(
                 name ->
                     new PortPlan(
-                        name.equals(LISTENER) ? "tcp-controller" : "tcp-ctrl-migr",
+                        name.equals(LISTENER)
+                            ? inputs.layoutOfVoters().portName(Use.CONTROLLER)
+                            : "tcp-ctrl-migr",
                         port(name),
                         "controllers and brokers"))
             .toList()

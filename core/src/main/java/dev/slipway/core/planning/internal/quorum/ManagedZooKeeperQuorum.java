@@ -1,6 +1,8 @@
 package dev.slipway.core.planning.internal.quorum;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
@@ -9,7 +11,6 @@ import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.plan.TrafficEdge.Reason;
 import dev.slipway.core.planning.internal.address.AddressScheme;
-import dev.slipway.core.planning.internal.address.AddressScheme.ServerPort;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.setting.ConfigBuilder;
 import dev.slipway.core.planning.internal.setting.ZooKeeperTlsSettings;
@@ -20,6 +21,7 @@ import java.util.List;
 public final class ManagedZooKeeperQuorum implements Quorum {
   private final PlanningContext inputs;
   private final ZooKeeperSpec spec;
+  private final NodeLayout layout;
   private final QuorumPlan.Launched plan;
 
   /** The connect string, which is equal for all brokers. */
@@ -28,6 +30,7 @@ public final class ManagedZooKeeperQuorum implements Quorum {
   ManagedZooKeeperQuorum(PlanningContext inputs, ZooKeeperSpec spec, AddressScheme addresses) {
     this.inputs = inputs;
     this.spec = spec;
+    this.layout = inputs.names().layout(NodeRole.ZOOKEEPER);
     this.plan =
         new QuorumPlan.Launched(
             new ZooKeeperServerPlanner(inputs, spec, addresses).servers(), spec.chroot());
@@ -59,9 +62,12 @@ public final class ManagedZooKeeperQuorum implements Quorum {
   private List<PortPlan> ports() {
     return inputs.facts() instanceof KubernetesFacts
         ? List.of(
-            new PortPlan("tcp-client", ServerPort.CLIENT.port(), "brokers and probes"),
-            new PortPlan("tcp-peer", ServerPort.PEER.port(), "followers of the leader"),
-            new PortPlan("tcp-election", ServerPort.ELECTION.port(), "leader election"))
+            new PortPlan(
+                layout.portName(Use.CLIENT), layout.port(Use.CLIENT), "brokers and probes"),
+            new PortPlan(
+                layout.portName(Use.PEER), layout.port(Use.PEER), "followers of the leader"),
+            new PortPlan(
+                layout.portName(Use.ELECTION), layout.port(Use.ELECTION), "leader election"))
         : List.of();
   }
 
@@ -69,10 +75,10 @@ public final class ManagedZooKeeperQuorum implements Quorum {
   public List<TrafficEdge> traffic(Party brokers) {
     Party servers =
         new Party.Nodes(NodeRole.ZOOKEEPER, inputs.names().identity(NodeRole.ZOOKEEPER));
-    int client = ServerPort.CLIENT.port();
+    int client = layout.port(Use.CLIENT);
     return List.of(
-        new TrafficEdge(servers, servers, ServerPort.PEER.port(), Reason.PEER),
-        new TrafficEdge(servers, servers, ServerPort.ELECTION.port(), Reason.ELECTION),
+        new TrafficEdge(servers, servers, layout.port(Use.PEER), Reason.PEER),
+        new TrafficEdge(servers, servers, layout.port(Use.ELECTION), Reason.ELECTION),
         new TrafficEdge(brokers, servers, client, Reason.CLIENT),
         new TrafficEdge(new Party.Machine(), servers, client, Reason.PROBE));
   }

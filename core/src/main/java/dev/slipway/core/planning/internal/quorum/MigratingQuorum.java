@@ -97,8 +97,8 @@ public final class MigratingQuorum implements Quorum {
   }
 
   @Override
-  public Optional<Listening> listening(int broker) {
-    return phase == Phase.CONTROLLERS ? Optional.empty() : kraft.listening(broker);
+  public Optional<Listening> listening(int ordinal) {
+    return phase == Phase.CONTROLLERS ? Optional.empty() : kraft.listening(ordinal);
   }
 
   @Override

@@ -47,7 +47,7 @@ public sealed interface Quorum
    * Returns the additional listener that brokers need to connect to the quorum or to be a member of
    * it.
    */
-  default Optional<Listening> listening(int broker) {
+  default Optional<Listening> listening(int ordinal) {
     return Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.quorum;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NodeSpec;
@@ -19,6 +20,11 @@ public final class QuorumChecks {
    * significant bits.
    */
   private static final Pattern CLUSTER_ID = Pattern.compile("[A-Za-z0-9_-]{21}[AQgw]");
+
+  /**
+   * What Kafka stores from 3.9 on. It writes other characters in UTF-8, but reads them as Latin-1.
+   */
+  private static final Pattern ANY_CLUSTER_ID = Pattern.compile("[ -~]{1,255}");
 
   private QuorumChecks() {}
 
@@ -92,13 +98,18 @@ public final class QuorumChecks {
   }
 
   /** Checks the form of a cluster id, with which the data folders of nodes are formatted. */
-  static void clusterId(String id, ProblemList problems) {
-    if (!CLUSTER_ID.matcher(id).matches()) {
+  static void clusterId(String id, String version, ProblemList problems) {
+    boolean takesText =
+        BrokerProtocol.of(version)
+            .filter(own -> own.compareTo(new BrokerProtocol(3, 9)) < 0)
+            .isEmpty();
+    if (!(takesText ? ANY_CLUSTER_ID : CLUSTER_ID).matcher(id).matches()) {
       problems.error(
           ProblemCode.CLUSTER_ID_INVALID,
           "facts.clusterId",
           id,
-          "16 bytes in URL-safe Base64, the same in every plan of this cluster",
+          (takesText ? "1 to 255 printable ASCII characters" : "16 bytes in URL-safe Base64")
+              + ", the same in every plan of this cluster",
           "set KubernetesFacts.clusterId(...) to the output of kafka-storage.sh random-uuid");
     }
   }

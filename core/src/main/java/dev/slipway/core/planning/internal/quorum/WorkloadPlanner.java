@@ -1,7 +1,9 @@
 package dev.slipway.core.planning.internal.quorum;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -18,9 +20,6 @@ import java.util.stream.Stream;
 
 /** Plans the workloads with their names, identities and ports. */
 public final class WorkloadPlanner {
-  /** The user id in the official images of Kafka and ZooKeeper. */
-  public static final int UID = 1_000;
-
   private final PlanningContext inputs;
   private final List<ListenerPlan> listeners;
   private final Quorum quorum;
@@ -67,7 +66,7 @@ public final class WorkloadPlanner {
         inputs.names().workload(group.role()),
         inputs.names().clientService(group.role()),
         inputs.names().identity(group.role()),
-        UID,
+        inputs.names().layout(group.role()).userId(),
         group.asked(),
         List.copyOf(group.nodes()),
         group.fewest(),
@@ -104,9 +103,17 @@ public final class WorkloadPlanner {
         ? listeners.stream()
             .map(
                 listener ->
-                    new PortPlan(
-                        "tcp-" + listener.name(), listener.port(), listener.audience().words()))
+                    new PortPlan(portName(listener), listener.port(), listener.audience().words()))
             .toList()
         : List.of();
+  }
+
+  private String portName(ListenerPlan listener) {
+    NodeLayout layout = inputs.names().layout(NodeRole.BROKER);
+    return switch (listener.name()) {
+      case "client" -> layout.portName(Use.CLIENT);
+      case "internal" -> layout.portName(Use.INTERNAL);
+      default -> "tcp-" + listener.name();
+    };
   }
 }

@@ -85,7 +85,7 @@ public final class ZooKeeperServerPlanner {
       ServerEndpoints own = endpoints.get(ordinal);
       servers.add(
           new ServerPlan(
-              ordinal + 1,
+              id(ordinal),
               inputs.names().node(NodeRole.ZOOKEEPER, ordinal),
               own.client(),
               own.peer(),
@@ -94,6 +94,10 @@ public final class ZooKeeperServerPlanner {
               config(ordinal, own, members, defaults)));
     }
     return servers;
+  }
+
+  private int id(int ordinal) {
+    return inputs.names().layout(NodeRole.ZOOKEEPER).id(ordinal);
   }
 
   private ConfigFile config(
@@ -108,7 +112,7 @@ public final class ZooKeeperServerPlanner {
     boolean wildcard = hasWildcard(inputs);
     for (int ordinal = 0; ordinal < members.size(); ordinal++) {
       config.topology(
-          "server." + (ordinal + 1),
+          "server." + id(ordinal),
           wildcard && ordinal == own ? endpoints.wildcard() : members.get(ordinal),
           "a voter of the quorum");
     }

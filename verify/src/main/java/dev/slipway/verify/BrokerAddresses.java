@@ -1,0 +1,32 @@
+package dev.slipway.verify;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.probe.Access.Door;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A listener with the ids of its brokers.
+ *
+ * @param ids the ids in the order of the listener's addresses
+ */
+record BrokerAddresses(Door door, List<Integer> ids) {
+  /**
+   * Returns the brokers of a plan. The last ones are missing if the listener lacks their addresses.
+   */
+  static BrokerAddresses of(ClusterPlan plan, Door door) {
+    int first = plan.brokerIds().get(0);
+    return new BrokerAddresses(
+        door, IntStream.range(first, first + door.brokers().size()).boxed().toList());
+  }
+
+  Endpoint address(int id) {
+    return door.brokers().get(ids.indexOf(id));
+  }
+
+  /** Returns the subject of a probe of one broker. */
+  String subject(int id) {
+    return door.listener() + " of broker " + id;
+  }
+}
