@@ -123,6 +123,8 @@
                 <argument>${bundle.path}</argument>
                 <argument>${project.basedir}/src/build/classes.lst</argument>
                 <argument>${dev.slipway:slipway-node-host:jar}</argument>
+                <argument>${dev.slipway:slipway-verify:jar}</argument>
+                <argument>${dev.slipway:slipway-core:jar}</argument>
                 <argument>kafka.version=${kafka.version}</argument>
                 <argument>main.class=dev.slipway.node.NodeHost</argument>
               </arguments>

@@ -121,6 +121,8 @@
                 <argument>${bundle.path}</argument>
                 <argument>${project.basedir}/src/build/classes.lst</argument>
                 <argument>${dev.slipway:slipway-node-host:jar}</argument>
+                <argument>${dev.slipway:slipway-verify:jar}</argument>
+                <argument>${dev.slipway:slipway-core:jar}</argument>
                 <argument>kafka.version=${kafka.version}</argument>
                 <argument>zookeeper.version=${zookeeper.version}</argument>
                 <argument>main.class=dev.slipway.node.NodeHost</argument>

@@ -20,6 +20,27 @@
   </properties>
 
   <dependencies>
+    <!-- The administration of brokers. Its classes need no library but the Kafka client of the server. -->
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-core</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-verify</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>

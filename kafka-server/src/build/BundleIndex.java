@@ -35,7 +35,7 @@ class BundleIndex {
     String bundle = args[1];
     Path classes = Path.of(args[2]);
     Files.copy(classes, root.resolve(bundle).resolve(classes.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-    pack(Path.of(args[3]), root.resolve(bundle).resolve("slipway-node-host.jar"));
+    pack(Stream.of(args).skip(3).limit(3).map(Path::of).toList(), root.resolve(bundle).resolve("slipway-node-host.jar"));
     List<Path> nested;
     try (Stream<Path> files = Files.list(root.resolve(bundle))) {
       nested = files.filter(file -> file.toString().endsWith(".jar") || file.endsWith(classes.getFileName())).sorted().toList();
@@ -51,7 +51,7 @@ class BundleIndex {
     Files.write(root.resolve(bundle).resolve("index.tsv"), lines);
 
     TreeMap<String, String> descriptor = new TreeMap<>();
-    for (String entry : List.of(args).subList(4, args.length)) {
+    for (String entry : List.of(args).subList(6, args.length)) {
       int equals = entry.indexOf('=');
       descriptor.put(entry.substring(0, equals), entry.substring(equals + 1));
     }
@@ -63,26 +63,42 @@ class BundleIndex {
     Files.writeString(root.resolve("META-INF/slipway/server-bundle.properties"), properties);
   }
 
-  /** Writes the classes of a folder or of a jar into a jar, with the same bytes for both. */
-  private static void pack(Path source, Path jar) throws IOException {
-    try (FileSystem zip = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source);
-        ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
-      Path top = zip == null ? source : zip.getPath("/");
-      TreeMap<String, Path> classes = new TreeMap<>();
-      try (Stream<Path> files = Files.walk(top)) {
-        files.filter(Files::isRegularFile).forEach(file -> classes.put(top.relativize(file).toString().replace('\\', '/'), file));
-      }
-      classes.keySet().removeIf(name -> name.equals("META-INF/MANIFEST.MF") || name.startsWith("META-INF/maven/"));
-      if (classes.keySet().stream().noneMatch(name -> name.endsWith("/NodeHost.class"))) {
-        throw new IllegalStateException(source + ": " + classes.keySet() + " (expected: the classes of slipway-node-host)");
-      }
-      for (Map.Entry<String, Path> file : classes.entrySet()) {
+  /**
+   * Writes the node host into a jar, with the classes of the modules that it uses. Each source is a
+   * folder or a jar, with the same bytes for both.
+   */
+  private static void pack(List<Path> sources, Path jar) throws IOException {
+    TreeMap<String, byte[]> files = read(sources.get(0));
+    if (files.keySet().stream().noneMatch(name -> name.endsWith("/NodeHost.class"))) {
+      throw new IllegalStateException(sources.get(0) + ": " + files.keySet() + " (expected: the classes of slipway-node-host)");
+    }
+    files.keySet().removeIf(name -> name.equals("META-INF/MANIFEST.MF") || name.startsWith("META-INF/maven/"));
+    for (Path module : sources.subList(1, sources.size())) {
+      TreeMap<String, byte[]> classes = read(module);
+      classes.keySet().removeIf(name -> !name.endsWith(".class"));
+      files.putAll(classes);
+    }
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      for (Map.Entry<String, byte[]> file : files.entrySet()) {
         ZipEntry entry = new ZipEntry(file.getKey());
         entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
         out.putNextEntry(entry);
-        Files.copy(file.getValue(), out);
+        out.write(file.getValue());
       }
     }
+  }
+
+  private static TreeMap<String, byte[]> read(Path source) throws IOException {
+    TreeMap<String, byte[]> contents = new TreeMap<>();
+    try (FileSystem zip = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source)) {
+      Path top = zip == null ? source : zip.getPath("/");
+      try (Stream<Path> files = Files.walk(top)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          contents.put(top.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+        }
+      }
+    }
+    return contents;
   }
 
   /** Checks that the notice names exactly the nested jars, each with a license. */

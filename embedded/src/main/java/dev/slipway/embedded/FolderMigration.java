@@ -8,6 +8,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
@@ -107,6 +108,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
       }
       if (!options.discardsDifferences() || Thread.currentThread().isInterrupted()) {
         throw new NotReadyException(
+            FailureCode.MIGRATION_INCOMPLETE,
             "Cluster '"
                 + migration.deployed().name()
                 + "': the metadata can't be compared for the rollback; discardMetadataDifferences() of the target goes on with that of ZooKeeper",

@@ -2,6 +2,7 @@ package dev.slipway.k3s;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Target;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -128,6 +129,7 @@ public final class K3sTarget implements Target<KubernetesDeployment>, AutoClosea
       }
     } catch (ContainerFetchException e) {
       throw new NotReadyException(
+          FailureCode.TARGET_UNAVAILABLE,
           "Target k3s: the Docker engine can't pull an image that Testcontainers needs: "
               + e.getMessage()
               + "\n  fix: let Docker pull the image, or set TESTCONTAINERS_RYUK_DISABLED=true"
@@ -136,6 +138,7 @@ public final class K3sTarget implements Target<KubernetesDeployment>, AutoClosea
           e);
     }
     throw new NotReadyException(
+        FailureCode.TARGET_UNAVAILABLE,
         "Target k3s: no Docker engine responds (expected: one that can run privileged containers)\n"
             + "  fix: start Docker, or test on the embedded target",
         List.of());
@@ -148,6 +151,7 @@ public final class K3sTarget implements Target<KubernetesDeployment>, AutoClosea
     } catch (RuntimeException e) {
       NotReadyException failure =
           new NotReadyException(
+              FailureCode.TARGET_UNAVAILABLE,
               "Target k3s: the container did not become a Kubernetes cluster: " + e.getMessage(),
               K3sLog.of(container),
               e);
@@ -207,6 +211,7 @@ public final class K3sTarget implements Target<KubernetesDeployment>, AutoClosea
       return kubernetes.deploy(spec);
     } catch (NotReadyException e) {
       throw new NotReadyException(
+          FailureCode.TARGET_UNAVAILABLE,
           String.valueOf(e.getMessage()),
           Stream.concat(e.failures().stream(), K3sLog.of(container).stream()).toList(),
           e);

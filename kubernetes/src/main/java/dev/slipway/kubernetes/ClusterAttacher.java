@@ -3,6 +3,7 @@ package dev.slipway.kubernetes;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.ClusterSecrets;
@@ -60,6 +61,7 @@ final class ClusterAttacher {
 
   private static ApplyException missing(String name, String namespace) {
     return new ApplyException(
+        FailureCode.NOT_FOUND,
         "Cluster '"
             + name
             + "': not in namespace "

@@ -1,8 +1,7 @@
 package dev.slipway.node;
 
 import dev.slipway.node.internal.admin.AdminCommands;
-import dev.slipway.node.internal.admin.FeatureUpgrade;
-import dev.slipway.node.internal.admin.Replicas;
+import dev.slipway.node.internal.admin.KeptCluster;
 import dev.slipway.node.internal.line.EventWriter;
 import dev.slipway.node.internal.line.FailureBroadcaster;
 import dev.slipway.node.internal.line.Request;
@@ -92,54 +91,15 @@ public final class NodeHost {
                         Integer.parseInt(request.argument(1)),
                         millis(request.argument(2))));
         case "tell-brokers" ->
-            inBackground(
-                request,
-                () ->
-                    AdminCommands.configureBrokers(
-                        request.argument(0),
-                        request.argument(2),
-                        request.argument(3),
-                        millis(request.argument(1))));
-        case "upgrade-features" ->
-            inBackground(
-                request,
-                () -> FeatureUpgrade.run(request.argument(0), millis(request.argument(1))));
-        case "list-replicas" ->
-            answerInBackground(
-                request,
-                () -> {
-                  try (Replicas replicas =
-                      new Replicas(request.argument(0), millis(request.argument(1)))) {
-                    return replicas.list();
-                  }
-                });
-        case "await-leaders" ->
-            answerInBackground(
-                request,
-                () -> {
-                  try (Replicas replicas =
-                      new Replicas(request.argument(0), millis(request.argument(1)))) {
-                    return replicas.awaitLeaders();
-                  }
-                });
+            change(
+                request, kept -> kept.configureBrokers(request.argument(2), request.argument(3)));
+        case "upgrade-features" -> change(request, KeptCluster::upgradeFeatures);
+        case "list-replicas" -> query(request, KeptCluster::listReplicas);
+        case "await-leaders" -> query(request, KeptCluster::awaitLeaders);
         case "place-replicas" ->
-            inBackground(
-                request,
-                () -> {
-                  try (Replicas replicas =
-                      new Replicas(request.argument(0), millis(request.argument(1)))) {
-                    replicas.place(request.argumentsFrom(2));
-                  }
-                });
+            change(request, kept -> kept.placeReplicas(request.argumentsFrom(2)));
         case "remove-minimums" ->
-            inBackground(
-                request,
-                () -> {
-                  try (Replicas replicas =
-                      new Replicas(request.argument(0), millis(request.argument(1)))) {
-                    replicas.removeMinimums(request.argumentsFrom(2));
-                  }
-                });
+            change(request, kept -> kept.removeMinimums(request.argumentsFrom(2)));
         case "create-topics" ->
             inBackground(
                 request,
@@ -219,6 +179,35 @@ public final class NodeHost {
           "node '%s' is not hosted here (hosted: %s)".formatted(id, nodes.keySet()));
     }
     return node;
+  }
+
+  private static void change(Request request, Change change) {
+    query(
+        request,
+        kept -> {
+          change.of(kept);
+          return new String[0];
+        });
+  }
+
+  /** Runs a request whose first arguments are the bootstrap servers and the time limit. */
+  private static void query(Request request, Query query) {
+    answerInBackground(
+        request,
+        () -> {
+          try (KeptCluster kept =
+              new KeptCluster(request.argument(0), millis(request.argument(1)))) {
+            return query.of(kept);
+          }
+        });
+  }
+
+  private interface Change {
+    void of(KeptCluster cluster) throws Exception;
+  }
+
+  private interface Query {
+    String[] of(KeptCluster cluster) throws Exception;
   }
 
   private static void inBackground(Request request, Task task) {

@@ -1,5 +1,6 @@
 package dev.slipway.core.json;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 
 /**
@@ -36,5 +37,10 @@ public final class MalformedSpecException extends ProvisioningException {
   /** Returns a description of the expected value. */
   public String expectation() {
     return expectation;
+  }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.INVALID_SPECIFICATION;
   }
 }

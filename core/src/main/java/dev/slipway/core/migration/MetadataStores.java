@@ -10,6 +10,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.ZooKeeperClient;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
 import java.time.Duration;
@@ -312,6 +313,7 @@ public record MetadataStores(
       } catch (IOException e) {
         if (!limit.sleep(INTERVAL)) {
           throw new NotReadyException(
+              FailureCode.MIGRATION_INCOMPLETE,
               "Cluster '"
                   + plan.name()
                   + "': "

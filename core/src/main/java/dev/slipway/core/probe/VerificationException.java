@@ -1,5 +1,6 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 
 /** Thrown if a running cluster differs from its plan. */
@@ -17,5 +18,10 @@ public final class VerificationException extends ProvisioningException {
   /** Returns the results of all probes. */
   public VerificationReport report() {
     return report;
+  }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.VERIFICATION_FAILED;
   }
 }

@@ -7,17 +7,36 @@ package dev.slipway.core.problem;
 public final class ApplyException extends ProvisioningException {
   private static final long serialVersionUID = 1L;
 
+  private final FailureCode code;
+
   /**
    * Creates an exception for one or several objects.
    *
    * @param message the rejected request and a suggested fix
    */
   public ApplyException(String message) {
-    super(message);
+    this(FailureCode.API_SERVER_ERROR, message);
   }
 
   /** Creates an exception for one or several objects, with a cause. */
   public ApplyException(String message, Throwable cause) {
+    this(FailureCode.API_SERVER_ERROR, message, cause);
+  }
+
+  /** Creates an exception with the kind of failure. */
+  public ApplyException(FailureCode code, String message) {
+    super(message);
+    this.code = code;
+  }
+
+  /** Creates an exception with the kind of failure and a cause. */
+  public ApplyException(FailureCode code, String message, Throwable cause) {
     super(message, cause);
+    this.code = code;
+  }
+
+  @Override
+  public FailureCode code() {
+    return code;
   }
 }

@@ -20,4 +20,9 @@ public final class BackupException extends ProvisioningException {
   public BackupException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.BACKUP_FAILED;
+  }
 }

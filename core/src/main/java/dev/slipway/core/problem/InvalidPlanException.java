@@ -30,4 +30,9 @@ public final class InvalidPlanException extends ProvisioningException {
   public List<Problem> problems() {
     return problems;
   }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.INVALID_SPECIFICATION;
+  }
 }

@@ -38,4 +38,9 @@ public final class MissingProviderException extends ProvisioningException {
                     + String.join("; ", passedOver)
                     + ")"));
   }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.LIBRARY_MISSING;
+  }
 }

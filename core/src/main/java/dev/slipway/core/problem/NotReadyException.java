@@ -1,7 +1,9 @@
 package dev.slipway.core.problem;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An exception for clusters or nodes that don't start, or that don't reach another expected state
@@ -11,6 +13,7 @@ public final class NotReadyException extends ProvisioningException {
   private static final long serialVersionUID = 1L;
 
   private final transient List<NodeFailure> failures;
+  private final FailureCode code;
 
   /**
    * Creates an exception for a cluster.
@@ -20,15 +23,36 @@ public final class NotReadyException extends ProvisioningException {
    * @param failures the known facts about each affected node
    */
   public NotReadyException(String what, List<NodeFailure> failures) {
+    this(failures.isEmpty() ? FailureCode.TIMED_OUT : FailureCode.NODES_NOT_READY, what, failures);
+  }
+
+  /** Creates an exception with the kind of failure. */
+  public NotReadyException(FailureCode code, String what, List<NodeFailure> failures) {
     super(
         what + failures.stream().map(failure -> "\n  - " + failure).collect(Collectors.joining()));
     this.failures = List.copyOf(failures);
+    this.code = Thread.currentThread().isInterrupted() ? FailureCode.INTERRUPTED : code;
+  }
+
+  /** Creates an exception with the kind of failure and a cause. */
+  public NotReadyException(
+      FailureCode code, String what, List<NodeFailure> failures, Throwable cause) {
+    this(code, what, failures);
+    initCause(cause);
   }
 
   /** Creates an exception for a cluster, with a cause. */
   public NotReadyException(String what, List<NodeFailure> failures, Throwable cause) {
     this(what, failures);
     initCause(cause);
+  }
+
+  @Override
+  public FailureCode code() {
+    return Stream.iterate(getCause(), Objects::nonNull, Throwable::getCause)
+            .anyMatch(RequestRefusedException.class::isInstance)
+        ? FailureCode.KAFKA_REFUSED
+        : code;
   }
 
   /** Returns the known facts about each affected node. */

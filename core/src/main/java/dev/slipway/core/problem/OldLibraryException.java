@@ -26,4 +26,9 @@ public final class OldLibraryException extends ProvisioningException {
             + least
             + " or later); use a later version, it may differ from that of the brokers");
   }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.LIBRARY_MISSING;
+  }
 }

@@ -18,4 +18,9 @@ public abstract class ProvisioningException extends RuntimeException {
   protected ProvisioningException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /** Returns the kind of failure. */
+  public FailureCode code() {
+    return FailureCode.OTHER;
+  }
 }

@@ -10,6 +10,7 @@ import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -152,6 +153,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
                                 + stored.find(Credentials.CLIENT_TRUST).orElse("")))));
         reasons.addAll(request(requested, false));
         throw new NotReadyException(
+            FailureCode.CREDENTIALS_UNAVAILABLE,
             "Cluster '"
                 + plan.cluster().name()
                 + "': brokers don't present the new certificates within "

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.mesh;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 
 /** Thrown if a mesh is missing or misconfigured, or if a cluster did not become part of it. */
@@ -17,5 +18,10 @@ public final class MeshException extends ProvisioningException {
   /** Returns the report with all findings. */
   public MeshReport report() {
     return report;
+  }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.MESH_UNUSABLE;
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.spi;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import java.util.List;
 
@@ -25,5 +26,10 @@ public final class ContributionException extends ProvisioningException {
   /** Returns the conflicts, each with the contributors that take part in it. */
   public List<String> conflicts() {
     return conflicts;
+  }
+
+  @Override
+  public FailureCode code() {
+    return FailureCode.INVALID_SPECIFICATION;
   }
 }

@@ -58,7 +58,10 @@ public final class NestedJarsBuild implements LauncherSessionListener {
     File nested = module.resolve(CLASSES).resolve(name).toFile();
     return !nested.exists()
         || (name.equals(BUNDLE)
-            && nested.lastModified() < lastChange(module.resolveSibling("node-host/src/main")));
+            && Stream.of("node-host", "verify", "core")
+                .map(source -> module.resolveSibling(source + "/src/main"))
+                .filter(Files::exists)
+                .anyMatch(source -> nested.lastModified() < lastChange(source)));
   }
 
   private static long lastChange(Path folder) {

@@ -1,6 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,9 @@ import java.util.List;
  * the node's log.
  */
 public final class NodeFailure extends RuntimeException {
+
+  /** The beginning of the reason that a child JVM gives for a request that Kafka has refused. */
+  private static final String REFUSAL = RequestRefusedException.class.getSimpleName() + ": ";
 
   private final String nodeId;
   private final String reason;
@@ -32,6 +36,9 @@ public final class NodeFailure extends RuntimeException {
     this.reason = reason;
     this.log = log;
     this.lastLines = lastLines;
+    if (reason.startsWith(REFUSAL)) {
+      initCause(new RequestRefusedException(reason.substring(REFUSAL.length())));
+    }
   }
 
   /** Returns the failure in the form that is reported to users. */

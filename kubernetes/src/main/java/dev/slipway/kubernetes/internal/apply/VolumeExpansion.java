@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.apply;
 
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
@@ -230,6 +231,7 @@ public record VolumeExpansion(
     }
     if (!refused.isEmpty()) {
       throw new ApplyException(
+          FailureCode.UNSUPPORTED_CHANGE,
           "Cluster '"
               + cluster
               + "': volumes can't be expanded; nothing was changed\n  - "

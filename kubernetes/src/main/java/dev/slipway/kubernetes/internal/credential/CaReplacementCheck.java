@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.credential;
 
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -31,6 +32,7 @@ final class CaReplacementCheck {
       String cluster = "Cluster '" + plan.cluster().name() + "': ";
       if (!running.stream().filter(wanted::contains).allMatch(stored::hasCa)) {
         throw new ApplyException(
+            FailureCode.CREDENTIALS_UNAVAILABLE,
             cluster
                 + "Secret "
                 + new CredentialSecrets(plan).ofCas()
@@ -38,6 +40,7 @@ final class CaReplacementCheck {
       }
       if (!running.contains(wanted.get(0)) || !wanted.contains(running.get(0))) {
         throw new ApplyException(
+            FailureCode.UNSUPPORTED_CHANGE,
             cluster
                 + "generations %s of the CA, but %s has %s (expected: each trusts the first of the other); nothing was changed"
                     .formatted(wanted, Ownership.named(pod), running)

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.credential;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -48,6 +49,7 @@ record CertificateObject(
     String place = "security.listeners[" + listener.name() + "]: ";
     if (client.getApiResources(API_VERSION) == null) {
       throw new ApplyException(
+          FailureCode.NOT_FOUND,
           place
               + "the API server has no "
               + API_VERSION
@@ -60,6 +62,7 @@ record CertificateObject(
             .toList();
     if (!missing.isEmpty()) {
       throw new ApplyException(
+          FailureCode.PERMISSION_DENIED,
           place
               + "the account lacks "
               + missing
@@ -80,6 +83,7 @@ record CertificateObject(
         reason = whyNotIssued(hosts)) {
       if (!tracker.sleep(Duration.ofMillis(500))) {
         throw new NotReadyException(
+            FailureCode.CREDENTIALS_UNAVAILABLE,
             this
                 + ": not issued within "
                 + tracker.limit().toSeconds()

@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.security.CredentialIssuer;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.GivenCertificate;
@@ -96,6 +97,7 @@ public final class CredentialSources {
           .with(tokenKeys());
     } catch (IllegalArgumentException e) {
       throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
           "Secret "
               + namespace
               + "/"
@@ -174,6 +176,7 @@ public final class CredentialSources {
       return certificate;
     } catch (IllegalArgumentException e) {
       throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
           "Cluster '"
               + plan.cluster().name()
               + "', listener "

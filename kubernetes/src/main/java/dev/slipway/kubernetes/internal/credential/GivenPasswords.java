@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.credential;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.security.Credentials;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ record GivenPasswords(KubernetesClient client, SecurityPlan plan, String namespa
     String password = CredentialStore.password(secret.getOrDefault(key, ""));
     if (password.isBlank()) {
       throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
           "Cluster '%s', user %s: Secret %s/%s: the keys %s (expected: it exists, with a password in the key %s)\n  fix: create or correct the Secret, or name another key with passwordKey(...)"
               .formatted(
                   plan.cluster().name(),

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -65,6 +66,7 @@ public final class ClusterDeployer {
       RenderedPlan rendered = context.planner().next().rendered();
       if (rendered.plan().spec().migration().isPresent()) {
         throw new ApplyException(
+            FailureCode.UNSUPPORTED_CHANGE,
             "Cluster '"
                 + spec.name()
                 + "': a migration to KRaft has no manifests, since its phases need checks and changes in ZooKeeper\n  fix: use deploy(...)");

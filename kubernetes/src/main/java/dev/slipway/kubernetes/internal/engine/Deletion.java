@@ -7,6 +7,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
@@ -128,6 +129,7 @@ public final class Deletion {
         DeployedSpec.of(plan.name(), running.observed(), target.providers());
     if (!volumes && stored.flatMap(ClusterSpec::migration).isPresent()) {
       throw new ApplyException(
+          FailureCode.DATA_AT_RISK,
           "Cluster '"
               + plan.name()
               + "': it migrates to KRaft, so no later cluster could use its volumes; nothing was changed\n  fix: complete the migration or roll it back, or use deleteWithVolumes()");

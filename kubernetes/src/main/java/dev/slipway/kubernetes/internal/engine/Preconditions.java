@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -220,6 +221,7 @@ final class Preconditions {
             : "give the cluster another name or namespace; use existing namespaces by"
                 + " inExistingNamespaces(...)";
     throw new ApplyException(
+        FailureCode.NOT_OWNED,
         "Cluster '"
             + planner.spec().name()
             + "': objects with its names belong to another owner; nothing was changed\n  - "
@@ -235,6 +237,7 @@ final class Preconditions {
     Map<HasMetadata, String> without = applier.withoutNamespace(difference.objects().keySet());
     if (!without.isEmpty()) {
       throw new ApplyException(
+          FailureCode.NOT_FOUND,
           "Cluster '"
               + planner.spec().name()
               + "': the namespace for external names is missing; nothing was changed\n"

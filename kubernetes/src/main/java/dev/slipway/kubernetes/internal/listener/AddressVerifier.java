@@ -6,6 +6,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.observe.BrokerListeners;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -81,6 +82,7 @@ final class AddressVerifier {
     while (why.isPresent()) {
       if (!tracker.sleep(Duration.ofMillis(50))) {
         throw new NotReadyException(
+            FailureCode.ADDRESS_UNAVAILABLE,
             "Cluster '"
                 + plan.name()
                 + "': "

@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.BrokerListeners;
@@ -238,6 +239,7 @@ public final class DynamicListeners {
       }
     }
     throw new NotReadyException(
+        FailureCode.ADDRESS_UNAVAILABLE,
         "Cluster '"
             + plan.name()
             + "': brokers don't apply the new listeners, and keep the old ones\n  - "

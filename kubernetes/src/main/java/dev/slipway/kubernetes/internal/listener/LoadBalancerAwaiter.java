@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.listener;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -40,6 +41,7 @@ public final class LoadBalancerAwaiter {
                 TimeUnit.MILLISECONDS);
       } catch (KubernetesClientTimeoutException e) {
         throw new NotReadyException(
+            FailureCode.ADDRESS_UNAVAILABLE,
             "Cluster '"
                 + plan.name()
                 + "': Service "

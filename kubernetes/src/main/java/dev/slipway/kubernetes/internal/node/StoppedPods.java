@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
@@ -185,6 +186,7 @@ final class StoppedPods {
   private void requireSameDeployment() {
     if (!deployed.equals(deployed())) {
       throw new ApplyException(
+          FailureCode.CONCURRENT_CHANGE,
           "Cluster '"
               + plan.name()
               + "': another specification was deployed since nodes of "

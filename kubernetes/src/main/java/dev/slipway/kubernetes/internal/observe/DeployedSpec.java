@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.observe;
 import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.render.SecretSource;
@@ -39,6 +40,7 @@ public final class DeployedSpec {
                 var unused = OwnerObject.spec(owner, providers.json(), SecretSource.none());
               } catch (MalformedSpecException e) {
                 throw new ApplyException(
+                    FailureCode.STATE_UNREADABLE,
                     "Cluster '"
                         + cluster
                         + "': the deployed specification can't be read; nothing was changed: "

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.observe;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -36,6 +37,7 @@ public record ServiceAccountTokens(KubernetesClient client) {
         .orElseThrow(
             () ->
                 new ApplyException(
+                    FailureCode.CREDENTIALS_UNAVAILABLE,
                     KEYS
                         + " of the API server can't be read (expected: the keys that verify tokens of ServiceAccounts)\n  fix: bind the ClusterRole system:service-account-issuer-discovery to the account"));
   }
@@ -67,6 +69,7 @@ public record ServiceAccountTokens(KubernetesClient client) {
           .getToken();
     } catch (KubernetesClientException e) {
       throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
           "ServiceAccount "
               + account
               + ": no token: "

@@ -4,6 +4,7 @@ import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -161,6 +162,7 @@ public final class RequiredPermissions {
     }
     if (!missing.isEmpty()) {
       throw new ApplyException(
+          FailureCode.PERMISSION_DENIED,
           "Cluster '"
               + cluster
               + "': the account lacks permissions; nothing was changed\n  - "

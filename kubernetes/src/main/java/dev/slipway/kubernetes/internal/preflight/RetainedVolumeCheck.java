@@ -5,6 +5,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.image.DataLayout;
@@ -58,6 +59,7 @@ public final class RetainedVolumeCheck {
         && OutdatedPods.losesMetadata(rendered, difference.pods(), difference.observed())) {
       String node = OutdatedPods.quorumNode(rendered);
       throw new ApplyException(
+          FailureCode.DATA_AT_RISK,
           "Cluster '"
               + rendered.plan().name()
               + "': the only "
@@ -89,6 +91,7 @@ public final class RetainedVolumeCheck {
             && !Ownership.isOfMonitoring(claim)
             && !stored.equals(planned)) {
           throw new ApplyException(
+              FailureCode.DATA_AT_RISK,
               "Cluster '%s': %s has data of the layout %s (expected: %s, as in %s.layout); nothing was changed\n  fix: deploy the former layout, or delete the volumes with their data"
                   .formatted(
                       spec.name(),
@@ -182,6 +185,7 @@ public final class RetainedVolumeCheck {
   private static ApplyException lost(
       RenderedPlan rendered, ExistingObjects observed, String others, String fix) {
     return new ApplyException(
+        FailureCode.DATA_AT_RISK,
         "Cluster '"
             + rendered.plan().name()
             + "': volumes of "

@@ -7,6 +7,7 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -37,6 +38,7 @@ public final class SuspendedStatefulSets {
             .toList();
     if (!refused.isEmpty()) {
       throw new ApplyException(
+          FailureCode.UNSUPPORTED_CHANGE,
           "Cluster '"
               + next.name()
               + "': nodes of "

@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
@@ -57,6 +58,7 @@ public final class UnsupportedChanges {
                         }));
     if (!refused.isEmpty()) {
       throw new ApplyException(
+          FailureCode.UNSUPPORTED_CHANGE,
           "Cluster '"
               + rendered.plan().name()
               + "' can't be changed like this; nothing was changed\n  - "

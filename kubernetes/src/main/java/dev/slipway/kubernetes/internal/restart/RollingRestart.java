@@ -5,6 +5,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -139,6 +140,7 @@ public final class RollingRestart {
     List<String> names = nodes.stream().map(NodePlan::name).toList();
     if (!await.recovered(names, tracker.left())) {
       throw new NotReadyException(
+          FailureCode.NODES_NOT_READY,
           "Cluster '"
               + access.plan().name()
               + "': pods run, but are no longer ready: "

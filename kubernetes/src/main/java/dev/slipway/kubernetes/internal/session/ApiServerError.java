@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -51,7 +52,10 @@ public final class ApiServerError {
 
   /** Converts the error to the exception that users catch. */
   public static ApplyException of(String verb, HasMetadata object, KubernetesClientException e) {
-    return new ApplyException(text(verb, object, e), e);
+    return new ApplyException(
+        isForbidden(e) ? FailureCode.PERMISSION_DENIED : FailureCode.API_SERVER_ERROR,
+        text(verb, object, e),
+        e);
   }
 
   /** Describes the error in one line: the verb, the object, the server's message and advice. */

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -119,6 +120,7 @@ public final class ClusterLease implements AutoCloseable {
       other = awaitEnd(other.get(), tracker.left());
       if (other.isPresent() && tracker.left().isZero()) {
         throw new NotReadyException(
+            FailureCode.CONCURRENT_CHANGE,
             "Cluster '" + cluster + "': is still being changed by " + holder(other.get()),
             List.of());
       }
@@ -163,6 +165,7 @@ public final class ClusterLease implements AutoCloseable {
 
   private ApplyException opposed(Lease other) {
     return new ApplyException(
+        FailureCode.CONCURRENT_CHANGE,
         "Cluster '"
             + cluster
             + "' is being changed by "
@@ -364,6 +367,7 @@ public final class ClusterLease implements AutoCloseable {
     String taker = lost;
     if (taker != null) {
       throw new ApplyException(
+          FailureCode.CONCURRENT_CHANGE,
           "Cluster '"
               + cluster
               + "': the Lease was lost to "

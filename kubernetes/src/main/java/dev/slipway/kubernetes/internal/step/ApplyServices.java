@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
-
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -49,6 +49,7 @@ final class ApplyServices implements DeploymentStep {
   private static void requireComplete(ClusterPlan plan) {
     if (!plan.complete()) {
       throw new ApplyException(
+          FailureCode.ADDRESS_UNAVAILABLE,
           "Cluster '"
               + plan.name()
               + "': an address is still missing after the Services were applied; no broker was"

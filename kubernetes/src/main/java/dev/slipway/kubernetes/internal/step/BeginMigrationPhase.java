@@ -10,6 +10,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
@@ -64,6 +65,7 @@ final class BeginMigrationPhase implements DeploymentStep {
             .orElseThrow(
                 () ->
                     new ApplyException(
+                        FailureCode.CONCURRENT_CHANGE,
                         "Cluster '"
                             + plan.name()
                             + "': another deployment has changed the phase of its migration\n  fix: deploy again"));

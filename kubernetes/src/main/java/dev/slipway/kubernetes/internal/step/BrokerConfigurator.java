@@ -8,6 +8,7 @@ import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
@@ -215,6 +216,7 @@ public final class BrokerConfigurator {
     while (reason.isPresent()) {
       if (!tracker.sleep(Duration.ofMillis(200))) {
         throw new NotReadyException(
+            FailureCode.NODES_NOT_READY,
             "Cluster '"
                 + cluster
                 + "': not every broker is registered within "

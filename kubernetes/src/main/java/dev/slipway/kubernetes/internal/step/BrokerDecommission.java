@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
@@ -133,6 +134,7 @@ public final class BrokerDecommission {
             .toList();
     if (!away.isEmpty()) {
       throw new ApplyException(
+          FailureCode.NODES_NOT_READY,
           context()
               + "brokers "
               + away
@@ -153,6 +155,7 @@ public final class BrokerDecommission {
             partition -> crowded.merge(partition.topic(), partition.brokers().size(), Math::max));
     if (!crowded.isEmpty()) {
       throw new ApplyException(
+          FailureCode.UNSUPPORTED_CHANGE,
           context()
               + "topics have more replicas than there would be brokers; nothing was changed\n"
               + crowded.entrySet().stream()
@@ -186,6 +189,7 @@ public final class BrokerDecommission {
             .collect(Collectors.toCollection(TreeSet::new));
     if (losesRecords && !topics.isEmpty()) {
       throw new ApplyException(
+          FailureCode.DATA_AT_RISK,
           context()
               + "the records of "
               + topics

@@ -4,6 +4,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -88,6 +89,7 @@ public final class ListenerUpdater {
       }
       if (!tracker.sleep(Duration.ofMillis(200))) {
         throw new NotReadyException(
+            FailureCode.ADDRESS_UNAVAILABLE,
             "Cluster '"
                 + access.plan().name()
                 + "': brokers don't advertise the planned addresses within "

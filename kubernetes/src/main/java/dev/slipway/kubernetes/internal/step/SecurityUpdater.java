@@ -10,6 +10,7 @@ import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.Credentials;
@@ -142,6 +143,7 @@ public final class SecurityUpdater {
   public Map<String, BigInteger> renew(KubernetesAccess access) {
     if (!plan.caGenerations().stream().allMatch(store.read()::hasCa)) {
       throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
           "Secret "
               + new CredentialSecrets(plan).ofCas()
               + " is missing or outdated (expected: the CA of the running nodes)\n  fix: restore it");

@@ -2,6 +2,7 @@ package dev.slipway.node.internal.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.node.internal.line.Line;
 import dev.slipway.node.internal.line.Reason;
 import dev.slipway.node.internal.time.Deadline;
@@ -17,24 +18,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Executes requests to the cluster for the parent, which has no Kafka client. */
+/**
+ * Executes the requests of every start for the parent, which has no Kafka client. They need no
+ * classes but those in the class-data archive.
+ */
 public final class AdminCommands {
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
@@ -68,60 +69,6 @@ public final class AdminCommands {
   }
 
   /**
-   * Changes a setting of all running brokers, unless all have that value already. Returns when each
-   * of them uses it.
-   */
-  public static void configureBrokers(String bootstrap, String name, String value, Duration timeout)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    Deadline deadline = Deadline.in(timeout);
-    try (Admin admin = admin(bootstrap, timeout)) {
-      Map<String, String> others = othersThan(admin, name, value, timeout);
-      if (others.isEmpty()) {
-        return;
-      }
-      ConfigResource all = new ConfigResource(ConfigResource.Type.BROKER, "");
-      AlterConfigOp change =
-          new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-      admin
-          .incrementalAlterConfigs(Map.of(all, List.of(change)))
-          .all()
-          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      while (!others.isEmpty()) {
-        if (!deadline.sleep(CHECK_INTERVAL)) {
-          throw new TimeoutException(
-              "setting '%s': not %s on all brokers within %s (%s)"
-                  .formatted(name, value, timeout, others));
-        }
-        others = othersThan(admin, name, value, timeout);
-      }
-    }
-  }
-
-  /** Returns the brokers with another value of a setting, and that value, by broker name. */
-  private static Map<String, String> othersThan(
-      Admin admin, String setting, String value, Duration timeout)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    long millis = timeout.toMillis();
-    List<ConfigResource> brokers =
-        admin.describeCluster().nodes().get(millis, TimeUnit.MILLISECONDS).stream()
-            .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
-            .toList();
-    Map<String, String> others = new TreeMap<>();
-    admin
-        .describeConfigs(brokers)
-        .all()
-        .get(millis, TimeUnit.MILLISECONDS)
-        .forEach(
-            (broker, config) -> {
-              String used = String.valueOf(config.get(setting).value());
-              if (!used.equals(value)) {
-                others.put("broker " + broker.name(), used);
-              }
-            });
-    return others;
-  }
-
-  /**
    * Creates the topics of a file in one request. Each line has a name, the number of partitions,
    * the replication factor, and then the names and values of the topic's settings. An existing
    * topic is accepted if it has the same number of partitions.
@@ -132,6 +79,7 @@ public final class AdminCommands {
     try (Admin admin = admin(bootstrap, timeout)) {
       CreateTopicsResult created = admin.createTopics(topics);
       List<String> problems = new ArrayList<>();
+      boolean mayPass = false;
       for (NewTopic topic : topics) {
         try {
           requireNonNull(created.values().get(topic.name()))
@@ -141,11 +89,13 @@ public final class AdminCommands {
             checkPartitions(admin, topic, timeout, problems);
           } else {
             problems.add("topic '%s': %s".formatted(topic.name(), Reason.of(e)));
+            mayPass |= e.getCause() instanceof RetriableException;
           }
         }
       }
       if (!problems.isEmpty()) {
-        throw new IllegalStateException(String.join("; ", problems));
+        String message = String.join("; ", problems);
+        throw mayPass ? new IllegalStateException(message) : new RequestRefusedException(message);
       }
       awaitLeaders(admin, topics, timeout);
     }

@@ -52,7 +52,7 @@ final class Rules {
               Map.entry("verify", List.of("core")),
               Map.entry("backup", List.of("core", "verify")),
               Map.entry("embedded", List.of("core", "node")),
-              Map.entry("node", List.of()),
+              Map.entry("node", List.of("core", "verify")),
               Map.entry("kubernetes", List.of("core")),
               Map.entry("monitoring", List.of("core", "kubernetes")),
               Map.entry("k3s", List.of("core", "kubernetes")),

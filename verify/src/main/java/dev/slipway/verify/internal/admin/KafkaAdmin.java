@@ -8,6 +8,8 @@ import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.UserUpdate;
+import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
@@ -42,7 +44,6 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -84,9 +85,13 @@ public final class KafkaAdmin implements ClusterAdmin {
     TopicCreation creation = new TopicCreation(admin, topics, deadline);
     creation.run();
     List<String> problems = new ArrayList<>(creation.refusals());
-    problems.addAll(new TopicChanges(admin, replicas, topics, deadline).run(creation.there()));
+    TopicChanges changes = new TopicChanges(admin, replicas, topics, deadline);
+    problems.addAll(changes.run(creation.there()));
     if (!problems.isEmpty()) {
-      throw new IllegalStateException("topics are not as planned: " + problems);
+      String message = "topics are not as planned: " + problems;
+      throw creation.wasRefused() || changes.wasRefused()
+          ? new RequestRefusedException(message)
+          : new IllegalStateException(message);
     }
   }
 
@@ -227,7 +232,7 @@ public final class KafkaAdmin implements ClusterAdmin {
     try {
       wait(admin.incrementalAlterConfigs(Map.of(resource, changes(settings))).all(), timeout);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException(refused + ": " + KafkaErrors.seen(e), e);
+      throw KafkaErrors.failure(refused, e);
     }
   }
 
@@ -278,11 +283,7 @@ public final class KafkaAdmin implements ClusterAdmin {
             "settings " + together.keySet() + " of broker " + broker.name() + " can't be deleted",
             together,
             timeout);
-      } catch (IllegalStateException e) {
-        Throwable cause = e.getCause() instanceof ExecutionException ? e.getCause().getCause() : e;
-        if (!(cause instanceof ApiException) || cause instanceof RetriableException) {
-          throw e;
-        }
+      } catch (RequestRefusedException e) {
         refused.add(String.valueOf(e.getMessage()));
       }
     }
@@ -303,9 +304,7 @@ public final class KafkaAdmin implements ClusterAdmin {
         wait(admin.incrementalAlterConfigs(Map.of(resource, changes(deletions))).all(), timeout);
       } catch (ExecutionException | TimeoutException e) {
         if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-          throw new IllegalStateException(
-              "settings of topic " + topic.getKey() + " can't be deleted: " + KafkaErrors.seen(e),
-              e);
+          throw KafkaErrors.failure("settings of topic " + topic.getKey() + " can't be deleted", e);
         }
       }
     }
@@ -346,7 +345,7 @@ public final class KafkaAdmin implements ClusterAdmin {
     try {
       return new Features(admin).raise(timeout, before);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("features can't be upgraded: " + KafkaErrors.seen(e), e);
+      throw KafkaErrors.failure("features can't be upgraded", e);
     } catch (LinkageError e) {
       throw new IllegalStateException("upgrading features requires kafka-clients 3.3 or later", e);
     }
@@ -357,8 +356,7 @@ public final class KafkaAdmin implements ClusterAdmin {
     try {
       return new ControllerMembership(admin, members, timeout).ensure();
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException(
-          "controllers can't be added or removed: " + KafkaErrors.seen(e), e);
+      throw KafkaErrors.failure("controllers can't be added or removed", e);
     } catch (LinkageError e) {
       throw new IllegalStateException(
           "adding and removing controllers requires kafka-clients 3.9 or later", e);
@@ -410,6 +408,11 @@ public final class KafkaAdmin implements ClusterAdmin {
     return replicas;
   }
 
+  /** Moves replicas like {@link ReplicaAdmin#place}, but doesn't wait for the moves of others. */
+  public void placeOnly(List<PartitionReplicas> partitions, Duration limit) {
+    replicas.place(partitions, Set.of(), limit, left -> {});
+  }
+
   private static ConfigResource resource(int broker) {
     return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
   }
@@ -426,7 +429,7 @@ public final class KafkaAdmin implements ClusterAdmin {
             || cause instanceof IOException
             || cause.getCause() instanceof RetriableException
         ? new BrokersUnavailableException(unanswered(cause), cause)
-        : new IllegalStateException(unanswered(cause), cause);
+        : KafkaErrors.failure("requests to the brokers failed", cause);
   }
 
   private static Optional<Node> present(Node node) {

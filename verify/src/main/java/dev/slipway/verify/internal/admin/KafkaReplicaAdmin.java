@@ -168,15 +168,32 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
 
   @Override
   public void place(List<PartitionReplicas> partitions, Duration limit, IntConsumer left) {
-    Deadline deadline = Deadline.in(limit);
-    Queue<PartitionReplicas> waiting = new ArrayDeque<>(partitions);
-    int reported = 0;
     try {
       // Also waits for unfinished reassignments of an earlier call or another client.
       Map<TopicPartition, PartitionReassignment> begun =
           answer(admin.listPartitionReassignments().reassignments());
       begun.forEach((partition, reassignment) -> sent.put(partition, target(reassignment)));
-      Set<TopicPartition> moving = new HashSet<>(begun.keySet());
+      place(partitions, begun.keySet(), limit, left);
+    } catch (ExecutionException | TimeoutException e) {
+      throw KafkaAdmin.failure(e);
+    }
+  }
+
+  /**
+   * Moves replicas, and returns when they are in place.
+   *
+   * @param awaited further partitions whose moves have to end
+   */
+  void place(
+      List<PartitionReplicas> partitions,
+      Set<TopicPartition> awaited,
+      Duration limit,
+      IntConsumer left) {
+    Deadline deadline = Deadline.in(limit);
+    Queue<PartitionReplicas> waiting = new ArrayDeque<>(partitions);
+    int reported = 0;
+    try {
+      Set<TopicPartition> moving = new HashSet<>(awaited);
       while (true) {
         while (moving.size() < AT_ONCE && !waiting.isEmpty()) {
           begin(waiting.remove()).ifPresent(moving::add);

@@ -3,6 +3,7 @@ package dev.slipway.verify.internal.admin;
 import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
 
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.verify.internal.request.Deadline;
@@ -41,6 +42,7 @@ final class TopicChanges {
   private final Map<String, TopicPlan> planned;
   private final Deadline deadline;
   private final List<String> refusals = new ArrayList<>();
+  private boolean wasRefused;
 
   TopicChanges(Admin admin, ReplicaAdmin replicas, List<TopicPlan> topics, Deadline deadline) {
     this.admin = admin;
@@ -60,14 +62,17 @@ final class TopicChanges {
     try {
       Collection<TopicDescription> now = describe(there).values();
       refuseFewer(now);
+      wasRefused = !refusals.isEmpty();
       // The replicas come first, because new partitions get as many replicas as the existing ones.
       copy(now);
       grow(now);
       change(there);
     } catch (ExecutionException | TimeoutException e) {
       refusals.add(there + ": " + KafkaErrors.seen(e));
+      wasRefused |= KafkaErrors.isRefusal(e);
     } catch (IllegalStateException | IllegalArgumentException e) {
       refusals.add("replicas: " + e.getMessage());
+      wasRefused |= e instanceof RequestRefusedException;
     }
     return refusals;
   }
@@ -249,5 +254,10 @@ final class TopicChanges {
 
   private TopicPlan planned(String topic) {
     return Objects.requireNonNull(planned.get(topic));
+  }
+
+  /** Checks whether an error is a refusal, which waiting doesn't end. */
+  boolean wasRefused() {
+    return wasRefused;
   }
 }

@@ -32,6 +32,8 @@ final class TopicCreation {
   private final List<String> there = new ArrayList<>();
   private final Map<String, String> refusals = new LinkedHashMap<>();
 
+  private boolean wasRefused;
+
   TopicCreation(Admin admin, List<TopicPlan> topics, Deadline deadline) {
     this.admin = admin;
     this.topics = topics;
@@ -107,6 +109,7 @@ final class TopicCreation {
         return;
       }
       refusals.put(topic, KafkaErrors.seen(e));
+      wasRefused |= KafkaErrors.isRefusal(e);
       if (!(e.getCause() instanceof RetriableException)) {
         missing.remove(topic);
       }
@@ -121,5 +124,10 @@ final class TopicCreation {
   private void found(String topic) {
     missing.remove(topic);
     refusals.remove(topic);
+  }
+
+  /** Checks whether an error is a refusal, which waiting doesn't end. */
+  boolean wasRefused() {
+    return wasRefused;
   }
 }

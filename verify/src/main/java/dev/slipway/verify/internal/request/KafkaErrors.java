@@ -1,6 +1,9 @@
 package dev.slipway.verify.internal.request;
 
+import dev.slipway.core.problem.RequestRefusedException;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Describes errors of Kafka clients and their common causes. */
 public final class KafkaErrors {
@@ -32,5 +35,18 @@ public final class KafkaErrors {
     return failure instanceof ExecutionException && failure.getCause() != null
         ? failure.getCause()
         : failure;
+  }
+
+  /** Checks whether Kafka has refused a request, which would fail again. */
+  public static boolean isRefusal(Throwable failure) {
+    return root(failure) instanceof ApiException && !(root(failure) instanceof RetriableException);
+  }
+
+  /** Returns the exception for a failed request, whose type shows whether Kafka has refused it. */
+  public static IllegalStateException failure(String request, Throwable failure) {
+    String message = request + ": " + seen(failure);
+    return isRefusal(failure)
+        ? new RequestRefusedException(message, failure)
+        : new IllegalStateException(message, failure);
   }
 }

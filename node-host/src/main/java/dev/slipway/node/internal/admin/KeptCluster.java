@@ -1,0 +1,145 @@
+package dev.slipway.node.internal.admin;
+
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.node.internal.time.Deadline;
+import dev.slipway.verify.internal.admin.KafkaAdmin;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+
+/**
+ * Adapts the metadata in a kept data folder to the next specification. It sends the requests by the
+ * classes that Kubernetes deployments use, with the Kafka client of the server.
+ */
+public final class KeptCluster implements AutoCloseable {
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
+  private final Admin client;
+  private final KafkaAdmin admin;
+  private final Duration timeout;
+  private final Deadline deadline;
+
+  /**
+   * Connects to the cluster of the given bootstrap servers. Each call must end within the timeout.
+   */
+  public KeptCluster(String bootstrap, Duration timeout) {
+    this.client = AdminCommands.admin(bootstrap, timeout);
+    this.admin = new KafkaAdmin(client);
+    this.timeout = timeout;
+    this.deadline = Deadline.in(timeout);
+  }
+
+  /** Returns the names of all topics when the leaders of their partitions respond. */
+  public String[] awaitLeaders() throws InterruptedException, ExecutionException, TimeoutException {
+    return new PartitionAwaiter(client, deadline).awaitLeaders();
+  }
+
+  /**
+   * Returns all partitions, including those of internal topics. Each has four fields: topic,
+   * number, the ids of the brokers, separated by commas, and whether the topic has a minimum of
+   * replicas in sync of its own.
+   */
+  public String[] listReplicas() throws InterruptedException, ExecutionException, TimeoutException {
+    new PartitionAwaiter(client, deadline).topics();
+    Set<String> withOwnMinimum = admin.replicas().withOwnMinimum();
+    return admin.replicas().partitions().stream()
+        .flatMap(
+            partition ->
+                Stream.of(
+                    partition.topic(),
+                    Integer.toString(partition.partition()),
+                    partition.brokers().stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(",")),
+                    Boolean.toString(withOwnMinimum.contains(partition.topic()))))
+        .toArray(String[]::new);
+  }
+
+  /**
+   * Moves partitions to other brokers. Returns when these have moved. Moves that others have begun
+   * may take any time.
+   *
+   * @param fields three fields for each partition: topic, number, and the ids of the brokers
+   */
+  public void placeReplicas(List<String> fields) {
+    List<PartitionReplicas> partitions = new ArrayList<>();
+    for (int i = 0; i + 2 < fields.size(); i += 3) {
+      partitions.add(
+          new PartitionReplicas(
+              fields.get(i),
+              Integer.parseInt(fields.get(i + 1)),
+              Stream.of(fields.get(i + 2).split(",", -1)).map(Integer::valueOf).toList(),
+              0));
+    }
+    admin.placeOnly(partitions, timeout);
+  }
+
+  /** Removes {@code min.insync.replicas} from the settings of these topics. */
+  public void removeMinimums(List<String> topics) {
+    admin.forgetTopicSettings(
+        topics.stream()
+            .collect(Collectors.toMap(topic -> topic, topic -> Set.of("min.insync.replicas"))),
+        timeout);
+  }
+
+  /**
+   * Upgrades the features, unless the metadata has the newest version already.
+   *
+   * @throws TimeoutException if a node refuses the new levels until the time limit; restarted nodes
+   *     support only the levels of their last start until they are registered
+   */
+  public void upgradeFeatures() throws InterruptedException, TimeoutException {
+    for (Optional<String> refused = raiseFeatures();
+        refused.isPresent();
+        refused = raiseFeatures()) {
+      if (!deadline.sleep(CHECK_INTERVAL)) {
+        throw new TimeoutException(
+            "features: not upgraded within %s (%s)".formatted(timeout, refused.get()));
+      }
+    }
+  }
+
+  private Optional<String> raiseFeatures() {
+    return admin.finishUpgrade(timeout, () -> {}).refused();
+  }
+
+  /**
+   * Changes a setting of all brokers, unless all have that value. Returns when each of them uses
+   * it.
+   */
+  public void configureBrokers(String name, String value)
+      throws InterruptedException, TimeoutException {
+    if (brokersWithout(name, value).isEmpty()) {
+      return;
+    }
+    admin.changeAll(Map.of(name, Optional.of(value)), timeout);
+    if (!deadline.await(CHECK_INTERVAL, () -> brokersWithout(name, value).isEmpty())) {
+      throw new TimeoutException(
+          "setting '%s': not %s on the brokers %s within %s"
+              .formatted(name, value, brokersWithout(name, value), timeout));
+    }
+  }
+
+  private List<Integer> brokersWithout(String name, String value) {
+    return admin.settings(List.of(name), admin.replicas().racks().keySet()).entrySet().stream()
+        .filter(
+            broker ->
+                broker.getValue().values().stream()
+                    .noneMatch(setting -> setting.value().equals(value)))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    admin.close();
+  }
+}
