@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.verify.existing.ExistingCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,9 @@ class ConsumerTest {
       }
       assertEquals(List.of("hello", "world"), read(bootstrap));
       assertTrue(kafka.verify().orThrow().passed());
+      ExistingCluster existing = ExistingCluster.of(Map.of("bootstrap.servers", bootstrap));
+      assertEquals("greetings", existing.read().spec().kafka().topics().get(0).name());
+      assertTrue(existing.verify().orThrow().passed());
     }
   }
 

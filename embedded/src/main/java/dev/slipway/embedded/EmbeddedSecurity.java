@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.credential.CertificateExpiry;
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -72,7 +73,7 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
           List.of(),
           e);
     }
-    files.storePrincipals(plan.principals());
+    files.storePrincipals(SharedPermissions.managed(plan));
   }
 
   VerificationReport withExpiry(VerificationReport report) {

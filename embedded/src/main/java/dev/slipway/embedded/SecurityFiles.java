@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
@@ -51,7 +52,7 @@ record SecurityFiles(SecurityPlan plan) {
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
     }
     Set<String> principals = new TreeSet<>(principals());
-    principals.addAll(plan.principals());
+    principals.addAll(SharedPermissions.managed(plan));
     storePrincipals(principals);
     for (String file : read().files().keySet()) {
       if (!file.equals(PRINCIPALS)) {

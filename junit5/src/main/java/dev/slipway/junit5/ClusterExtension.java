@@ -5,6 +5,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.Target;
 import dev.slipway.dsl.Sentence;
+import dev.slipway.verify.existing.Twin;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
@@ -43,6 +44,11 @@ public final class ClusterExtension extends ClusterLifecycle {
   /** Creates an extension for a cluster specification. */
   public static ClusterExtension of(ClusterSpec spec) {
     return new ClusterExtension(ClusterRequest.of(spec));
+  }
+
+  /** Creates an extension for the twin of another cluster. */
+  public static ClusterExtension of(Twin twin) {
+    return of(twin.spec());
   }
 
   /**

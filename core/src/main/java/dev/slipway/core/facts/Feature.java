@@ -27,7 +27,9 @@ public enum Feature {
   /** Encrypted listeners, and users with permissions. */
   SECURITY("TLS and permissions of users"),
   /** The use of existing ZooKeeper servers. */
-  EXISTING_ZOOKEEPER("an existing ZooKeeper");
+  EXISTING_ZOOKEEPER("an existing ZooKeeper"),
+  /** A layout with more than the first id. */
+  LAYOUT("names, folders, users, ports and labels of pods");
 
   private final String words;
 

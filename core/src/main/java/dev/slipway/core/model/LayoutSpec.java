@@ -10,7 +10,7 @@ import org.immutables.value.Value;
 
 /**
  * The ids, names and folders of one kind of node. They can't change while the cluster exists.
- * Embedded nodes have no pods, so only {@link #firstId()} applies to them.
+ * Embedded nodes have no pods, so they can have only {@link #firstId()}.
  */
 @Value.Immutable
 @SpecStyle

@@ -23,6 +23,15 @@ public abstract class SecuritySpec {
   /** The users that can connect. If unspecified, none but Slipway itself. */
   public abstract List<UserSpec> users();
 
+  /** The ACLs of every user, whose principal is {@code User:*}. If unspecified, none. */
+  public abstract List<AclSpec> acls();
+
+  /**
+   * The default quotas, and those of client ids and addresses. If unspecified, only those of {@link
+   * #users()}.
+   */
+  public abstract List<QuotaSpec> quotas();
+
   /** The listeners that differ from the default. If unspecified, none. */
   public abstract List<ListenerSecuritySpec> listeners();
 
@@ -111,6 +120,8 @@ public abstract class SecuritySpec {
   public String toString() {
     return SpecPrinter.of("SecuritySpec")
         .list("users", users())
+        .list("acls", acls())
+        .list("quotas", quotas())
         .list("listeners", listeners())
         .unless(false, "deleteOtherUsers", deleteOtherUsers())
         .unless(1, "caGeneration", caGeneration())
@@ -130,6 +141,26 @@ public abstract class SecuritySpec {
       UserSpec.Builder user = UserSpec.builder().name(name);
       described.accept(user);
       return user(user.build());
+    }
+
+    /** Adds an element to {@link SecuritySpec#acls()}. */
+    Builder acl(AclSpec acl);
+
+    /** Adds an element to {@link SecuritySpec#acls()}. */
+    default Builder acl(Consumer<? super AclSpec.Builder> described) {
+      AclSpec.Builder acl = AclSpec.builder();
+      described.accept(acl);
+      return acl(acl.build());
+    }
+
+    /** Adds an element to {@link SecuritySpec#quotas()}. */
+    Builder quota(QuotaSpec quota);
+
+    /** Adds an element to {@link SecuritySpec#quotas()}. */
+    default Builder quota(Consumer<? super QuotaSpec.Builder> described) {
+      QuotaSpec.Builder quota = QuotaSpec.builder();
+      described.accept(quota);
+      return quota(quota.build());
     }
 
     /** Adds an element to {@link SecuritySpec#listeners()}. */

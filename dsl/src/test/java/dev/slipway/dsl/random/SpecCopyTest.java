@@ -11,6 +11,8 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.PortSpec;
+import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.TopicSpec;
@@ -75,7 +77,28 @@ class SpecCopyTest {
                         .authentication(Authentication.MUTUAL_TLS)
                         .producerByteRate(new DataSize(1024))
                         .requestPercentage(50))
+            .acl(acl -> acl.topic("news").allow(AclSpec.Operation.READ))
+            .quota(quota -> quota.user(QuotaSpec.DEFAULT).limit("producer_byte_rate", "1024"))
+            .quota(
+                quota -> quota.user("checkout").clientId("till").limit("request_percentage", "5"))
+            .quota(quota -> quota.ip("192.0.2.1").limit("connection_creation_rate", "10"))
+            .quota(quota -> quota.ip("192.0.2.2").limit("connection_creation_rate", "20"))
             .listener("client", listener -> listener.issuer("company").host("kafka.example.com"))
+            .build());
+    collect(
+        KraftSpec.builder()
+            .controllers(1)
+            .layout(
+                layout ->
+                    layout
+                        .firstId(7)
+                        .statefulSet("nodes")
+                        .headlessService("all")
+                        .clientService("any")
+                        .dataFolder("data")
+                        .userId(1001)
+                        .port(PortSpec.Use.CONTROLLER, "controller", 9093)
+                        .selectorLabel("app.kubernetes.io/instance", "shop"))
             .build());
     for (Object mesh : List.of(OpenServiceMesh.OSM, OpenServiceMesh.FSM, Istio.istio())) {
       collect(mesh.getClass().getMethod("rules").invoke(mesh));

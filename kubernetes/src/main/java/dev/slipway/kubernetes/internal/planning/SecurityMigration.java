@@ -80,6 +80,8 @@ final class SecurityMigration implements StagedChange {
             .caGeneration(deployed.caGeneration())
             .trustedCaGeneration(deployed.trustedCaGeneration());
     deployed.users().forEach(security::user);
+    deployed.acls().forEach(security::acl);
+    deployed.quotas().forEach(security::quota);
     deployed.signingKeys().ifPresent(security::signingKeys);
     Stream.concat(Stream.of("client"), wanted.listeners().stream().map(ListenerSpec::name))
         .map(deployed::listener)

@@ -34,6 +34,9 @@ import java.util.stream.Stream;
  * controllers.
  */
 public final class RetainedVolumeCheck {
+  /** The beginning of the names of the claims with the data of nodes. */
+  private static final String DATA = "data-";
+
   private RetainedVolumeCheck() {}
 
   /**
@@ -75,14 +78,19 @@ public final class RetainedVolumeCheck {
   /** Refuses volumes of another layout. Nodes would start empty beside their data. */
   private static void checkLayout(RenderedPlan rendered, ExistingObjects observed) {
     ClusterSpec spec = rendered.plan().spec();
-    for (PersistentVolumeClaim claim : observed.all(PersistentVolumeClaim.class).toList()) {
+    List<PersistentVolumeClaim> claims =
+        observed
+            .all(PersistentVolumeClaim.class)
+            .filter(claim -> claim.getMetadata().getName().startsWith(DATA))
+            .toList();
+    for (PersistentVolumeClaim claim : claims) {
       ObjectMeta metadata = claim.getMetadata();
       Optional<String> stored =
           Optional.ofNullable(metadata.getAnnotations()).map(all -> all.get(DataLayout.ANNOTATION));
       for (WorkloadPlan nodes : rendered.plan().workloads()) {
         boolean isOwn =
             isOf(rendered, nodes.role(), metadata.getLabels())
-                || metadata.getName().matches(".+-" + nodes.name() + "-\\d+")
+                || metadata.getName().matches(DATA + nodes.name() + "-\\d+")
                 || (stored.isEmpty()
                     && NodeLayout.byDefault(spec.name(), nodes.role()).isIn(metadata.getLabels()));
         Optional<String> planned = DataLayout.of(spec, nodes.role());

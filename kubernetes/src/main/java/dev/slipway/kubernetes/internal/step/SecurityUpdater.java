@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.MonitoringPlan;
@@ -175,7 +176,7 @@ public final class SecurityUpdater {
           registerTemporaryListeners(access, admin);
           return true;
         });
-    annotations.write(AnnotationKey.PRINCIPALS, plan.principals());
+    annotations.write(AnnotationKey.PRINCIPALS, SharedPermissions.managed(plan));
     tracker.report("security", "all brokers have their certificates and users");
   }
 
@@ -195,7 +196,7 @@ public final class SecurityUpdater {
 
   private void recordPrincipals() {
     Set<String> principals = new HashSet<>(annotations.read(AnnotationKey.PRINCIPALS));
-    principals.addAll(plan.principals());
+    principals.addAll(SharedPermissions.managed(plan));
     annotations.write(AnnotationKey.PRINCIPALS, principals);
   }
 

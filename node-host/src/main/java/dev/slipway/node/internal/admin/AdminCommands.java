@@ -22,9 +22,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -39,6 +39,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 public final class AdminCommands {
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
+  private static final int RECORDS_IN_REQUEST = 5_000;
 
   private AdminCommands() {}
 
@@ -69,21 +71,21 @@ public final class AdminCommands {
   }
 
   /**
-   * Creates the topics of a file in one request. Each line has a name, the number of partitions,
-   * the replication factor, and then the names and values of the topic's settings. An existing
-   * topic is accepted if it has the same number of partitions.
+   * Creates the topics of a file, in as few requests as Kafka allows. Each line has a name, the
+   * number of partitions, the replication factor, and then the names and values of the topic's
+   * settings. An existing topic is accepted if it has the same number of partitions.
    */
   public static void createTopics(String bootstrap, Path file, Duration timeout)
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     List<NewTopic> topics = topics(file);
     try (Admin admin = admin(bootstrap, timeout)) {
-      CreateTopicsResult created = admin.createTopics(topics);
+      Map<String, KafkaFuture<Void>> created = new HashMap<>();
+      batches(topics).forEach(batch -> created.putAll(admin.createTopics(batch).values()));
       List<String> problems = new ArrayList<>();
       boolean mayPass = false;
       for (NewTopic topic : topics) {
         try {
-          requireNonNull(created.values().get(topic.name()))
-              .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+          requireNonNull(created.get(topic.name())).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
           if (e.getCause() instanceof TopicExistsException) {
             checkPartitions(admin, topic, timeout, problems);
@@ -117,6 +119,22 @@ public final class AdminCommands {
       }
     }
     admin.describeProducers(partitions).all().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Divides topics, since controllers refuse a request that makes more than 10,000 records. */
+  private static List<List<NewTopic>> batches(List<NewTopic> topics) {
+    List<List<NewTopic>> batches = new ArrayList<>();
+    long records = Long.MAX_VALUE;
+    for (NewTopic topic : topics) {
+      long own = 1L + topic.numPartitions() + topic.configs().size();
+      if (records > RECORDS_IN_REQUEST - own) {
+        batches.add(new ArrayList<>());
+        records = 0;
+      }
+      batches.get(batches.size() - 1).add(topic);
+      records += own;
+    }
+    return batches;
   }
 
   static List<NewTopic> topics(Path file) throws IOException {

@@ -206,6 +206,8 @@ class RefusalTest {
       case METADATA -> someCluster(kafka -> {}).label("team", "shop").build();
       case EXISTING_ZOOKEEPER ->
           cluster("some").zookeeper(existing("127.0.0.1:2181")).kafka(1).build();
+      case LAYOUT ->
+          someCluster(kafka -> kafka.layout(layout -> layout.statefulSet("store"))).build();
       case SECURITY -> cluster("some").kraft(1).kafka(1).secured().build();
       case MONITORING -> someCluster(kafka -> {}).monitoring(m -> m.nodes(true)).build();
       case PORTS, IMAGES, HEAP, RESOURCES, VOLUMES, PLACEMENT ->

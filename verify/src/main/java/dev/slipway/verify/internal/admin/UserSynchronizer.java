@@ -1,5 +1,7 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.user.QuotaEntity;
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.BrokerPlan;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +43,6 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -70,9 +72,12 @@ final class UserSynchronizer {
     this.update = update;
     this.cluster = update.plan().cluster();
     this.users = update.plan().allUsers();
-    Stream.concat(update.formerPrincipals().stream(), update.plan().principals().stream())
+    Stream.concat(
+            update.formerPrincipals().stream(), SharedPermissions.managed(update.plan()).stream())
         .forEach(principal -> managed.add(USER + principal));
-    users.forEach(user -> user.acls().forEach(acl -> acls.add(binding(user, acl))));
+    users.forEach(user -> user.acls().forEach(acl -> acls.add(binding(user.principal(), acl))));
+    SharedPermissions.acls(update.plan().spec())
+        .forEach(acl -> acls.add(binding(SharedPermissions.EVERY_USER, acl)));
   }
 
   /** Returns what differs, by principal. */
@@ -86,7 +91,7 @@ final class UserSynchronizer {
                     principal ->
                         differences.merge(
                             principal, "other " + what, (first, next) -> first + ", " + what));
-    Set<AclBinding> existing = aclsOf(0);
+    Set<AclBinding> existing = aclsOf(firstBroker());
     add.accept(
         "ACLs",
         Stream.concat(without(acls, existing), without(existing, acls))
@@ -95,7 +100,8 @@ final class UserSynchronizer {
     add.accept(
         "quotas",
         quotaChanges().stream()
-            .map(change -> USER + change.entity().entries().get(ClientQuotaEntity.USER)));
+            .map(change -> QuotaEntities.of(change.entity()))
+            .map(entity -> entity.onlyUser().map(user -> USER + user).orElseGet(entity::toString)));
     return differences;
   }
 
@@ -105,15 +111,15 @@ final class UserSynchronizer {
    */
   void ensure(Deadline deadline) throws ExecutionException, TimeoutException, IOException {
     List<ClientQuotaAlteration> quotas = quotaChanges();
-    if (!quotas.isEmpty()) {
-      KafkaAdmin.answer(admin.alterClientQuotas(quotas).all());
+    for (List<ClientQuotaAlteration> batch : batches(quotas)) {
+      KafkaAdmin.answer(admin.alterClientQuotas(batch).all());
     }
     List<UserScramCredentialAlteration> passwords = passwordChanges();
     // Kafka refuses two changes of the same user in one request.
     for (UserScramCredentialAlteration change : passwords) {
       KafkaAdmin.answer(admin.alterUserScramCredentials(List.of(change)).all());
     }
-    Set<AclBinding> existing = aclsOf(0);
+    Set<AclBinding> existing = aclsOf(firstBroker());
     if (existing.equals(acls) && passwords.isEmpty()) {
       return;
     }
@@ -176,6 +182,10 @@ final class UserSynchronizer {
         .toList();
   }
 
+  private int firstBroker() {
+    return cluster.brokers().get(0).id();
+  }
+
   private boolean isManaged(String principal) {
     return update.plan().spec().deleteOtherUsers() || managed.contains(principal);
   }
@@ -217,14 +227,14 @@ final class UserSynchronizer {
             AclPermissionType.fromCode(acl.permissionType())));
   }
 
-  private static AclBinding binding(UserPlan user, AclPlan acl) {
+  private static AclBinding binding(String principal, AclPlan acl) {
     return new AclBinding(
         new ResourcePattern(
             ResourceType.valueOf(acl.resource()),
             acl.name(),
             acl.isPrefix() ? PatternType.PREFIXED : PatternType.LITERAL),
         new AccessControlEntry(
-            USER + user.principal(),
+            USER + principal,
             acl.host(),
             AclOperation.valueOf(acl.operation()),
             acl.isDenied() ? AclPermissionType.DENY : AclPermissionType.ALLOW));
@@ -237,12 +247,7 @@ final class UserSynchronizer {
   private Optional<Boolean> acceptsPassword(int broker, String user) throws IOException {
     for (ListenerPlan listener : cluster.listeners()) {
       if (listener.security().accepts(Authentication.SCRAM_SHA_512)
-          && !cluster
-              .brokers()
-              .get(broker)
-              .listener(listener.kafkaName())
-              .advertised()
-              .comesLater()) {
+          && !cluster.broker(broker).listener(listener.kafkaName()).advertised().comesLater()) {
         return Optional.of(requests(broker, listener, user).authenticates());
       }
     }
@@ -257,7 +262,7 @@ final class UserSynchronizer {
       Optional<String> password = update.password(user.name());
       if (password.isPresent()
           && (!existing.containsKey(user.name())
-              || !acceptsPassword(0, user.name()).orElse(false))) {
+              || !acceptsPassword(firstBroker(), user.name()).orElse(false))) {
         changes.add(
             new UserScramCredentialUpsertion(
                 user.name(),
@@ -289,26 +294,26 @@ final class UserSynchronizer {
   }
 
   private List<ClientQuotaAlteration> quotaChanges() throws ExecutionException, TimeoutException {
-    Map<String, Map<String, Double>> existing = new HashMap<>();
+    Map<QuotaEntity, Map<String, Double>> existing = new HashMap<>();
     KafkaAdmin.answer(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
-        .forEach(
-            (entity, quotas) -> {
-              String user = entity.entries().get(ClientQuotaEntity.USER);
-              if (user != null && entity.entries().size() == 1 && isManaged(USER + user)) {
-                existing.put(user, quotas);
-              }
-            });
-    Map<String, Map<String, Double>> wanted = new TreeMap<>();
-    existing.keySet().forEach(user -> wanted.put(user, Map.of()));
-    users.forEach(user -> wanted.put(user.principal(), user.quotas()));
+        .forEach((entity, quotas) -> existing.put(QuotaEntities.of(entity), quotas));
+    existing
+        .keySet()
+        .removeIf(
+            entity ->
+                !managed.contains(USER + entity.word())
+                    && entity.onlyUser().filter(user -> isManaged(USER + user)).isEmpty());
+    Map<QuotaEntity, Map<String, Double>> wanted = new LinkedHashMap<>();
+    existing.keySet().forEach(entity -> wanted.put(entity, Map.of()));
+    wanted.putAll(SharedPermissions.quotas(update.plan()));
     List<ClientQuotaAlteration> changes = new ArrayList<>();
     wanted.forEach(
-        (user, quotas) -> {
-          Map<String, Double> before = existing.getOrDefault(user, Map.of());
+        (entity, quotas) -> {
+          Map<String, Double> before = existing.getOrDefault(entity, Map.of());
           if (!before.equals(quotas)) {
             changes.add(
                 new ClientQuotaAlteration(
-                    new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, user)),
+                    QuotaEntities.inKafka(entity),
                     Stream.concat(before.keySet().stream(), quotas.keySet().stream())
                         .distinct()
                         .map(name -> new ClientQuotaAlteration.Op(name, quotas.get(name)))

@@ -4,6 +4,7 @@ import dev.slipway.core.facts.Feature;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NodeSpec;
@@ -147,6 +148,9 @@ public final class FeatureChecks {
         node.placement(),
         PlacementSpec.unspecified());
     add(requested, Feature.METADATA, place + ".pod", node.pod(), PodSpec.unspecified());
+    LayoutSpec.Builder onlyIds = LayoutSpec.builder();
+    node.layout().firstId().ifPresent(onlyIds::firstId);
+    add(requested, Feature.LAYOUT, place + ".layout", node.layout(), onlyIds.build());
   }
 
   private static void add(

@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.UserSpec;
@@ -100,8 +101,12 @@ final class UserChecks {
     }
     for (UserSpec user : inputs.security().get().users()) {
       password(user, listeners, problems);
-      topics(user, problems);
+      topics("security.users[" + user.name() + "].acls", user.acls(), problems);
     }
+    topics("security.acls", inputs.security().get().acls(), problems);
+    SharedPermissions.acls(inputs.security().get())
+        .forEach(acl -> resource("security.acls", acl, inputs.controllers() == 0, problems));
+    QuotaChecks.run(inputs.security().get(), UserPlan.of(inputs.spec(), listeners), problems);
   }
 
   private static void resource(
@@ -142,13 +147,13 @@ final class UserChecks {
     }
   }
 
-  private static void topics(UserSpec user, ProblemList problems) {
-    for (AclSpec acl : user.acls()) {
+  private static void topics(String place, List<AclSpec> acls, ProblemList problems) {
+    for (AclSpec acl : acls) {
       boolean isAny = acl.name().equals("*") && !acl.prefixed();
       if (acl.resource() == AclSpec.Resource.TOPIC && !isAny && !TextSyntax.isTopic(acl.name())) {
         problems.error(
             ProblemCode.USER_INVALID,
-            "security.users[" + user.name() + "].acls",
+            place,
             acl.name(),
             "the name of a topic, the beginning of names, or * alone",
             "correct the name");

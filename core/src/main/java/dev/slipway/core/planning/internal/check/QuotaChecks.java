@@ -1,0 +1,93 @@
+package dev.slipway.core.planning.internal.check;
+
+import dev.slipway.core.internal.user.QuotaEntity;
+import dev.slipway.core.model.QuotaSpec;
+import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.planning.internal.input.ProblemList;
+import dev.slipway.core.planning.internal.input.TextSyntax;
+import dev.slipway.core.problem.ProblemCode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks the names and values of quotas, and that each is specified once. */
+final class QuotaChecks {
+  private static final String CONNECTIONS = "connection_creation_rate";
+  private static final List<String> OF_CLIENTS =
+      List.of(
+          "producer_byte_rate",
+          "consumer_byte_rate",
+          "request_percentage",
+          "controller_mutation_rate");
+
+  private QuotaChecks() {}
+
+  static void run(SecuritySpec security, List<UserPlan> users, ProblemList problems) {
+    Set<List<Object>> seen = new HashSet<>();
+    users.forEach(
+        user ->
+            user.quotas()
+                .keySet()
+                .forEach(
+                    name ->
+                        seen.add(
+                            List.of(
+                                new QuotaEntity(Map.of(QuotaEntity.USER, user.principal())),
+                                name))));
+    for (QuotaSpec quota : security.quotas()) {
+      QuotaEntity entity = QuotaEntity.of(quota, users);
+      String place = "security.quotas[" + entity + "]";
+      if (quota.ip().isPresent() == (quota.user().isPresent() || quota.clientId().isPresent())) {
+        problems.error(
+            ProblemCode.USER_INVALID,
+            place,
+            entity,
+            "a user, a client id or both, or else only an IP address",
+            "specify a quota for each");
+      } else if (entity.names().containsValue("")
+          || quota
+              .ip()
+              .filter(ip -> !ip.equals(QuotaSpec.DEFAULT) && !TextSyntax.isAddress(ip))
+              .isPresent()) {
+        problems.error(
+            ProblemCode.USER_INVALID,
+            place,
+            entity,
+            quota.ip().isPresent() ? "an IP address" : "names that aren't empty",
+            "correct it, or use QuotaSpec.DEFAULT");
+      }
+      List<String> known = quota.ip().isPresent() ? List.of(CONNECTIONS) : OF_CLIENTS;
+      quota
+          .limits()
+          .forEach(
+              (name, value) -> {
+                boolean isWhole = name.endsWith("_byte_rate") || name.equals(CONNECTIONS);
+                if (!known.contains(name)) {
+                  problems.error(
+                      ProblemCode.USER_INVALID,
+                      place + ".limits",
+                      name,
+                      "one of " + known,
+                      "correct the name");
+                } else if (!value.matches(isWhole ? "\\d{1,19}" : "\\d{1,19}(\\.\\d{1,20})?")
+                    || Double.parseDouble(value) == 0) {
+                  problems.error(
+                      ProblemCode.USER_INVALID,
+                      place + ".limits[" + name + "]",
+                      value,
+                      isWhole ? "a positive whole number without a unit" : "a positive number",
+                      "correct the value");
+                } else if (!seen.add(List.of(entity, name))) {
+                  problems.error(
+                      ProblemCode.USER_INVALID,
+                      place + ".limits",
+                      name,
+                      "each limit of these clients once",
+                      "remove one of them");
+                }
+              });
+    }
+  }
+}

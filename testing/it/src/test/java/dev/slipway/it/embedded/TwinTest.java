@@ -1,0 +1,205 @@
+package dev.slipway.it.embedded;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.target.Deployment;
+import dev.slipway.embedded.EmbeddedDeployment;
+import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.junit5.ClusterExtension;
+import dev.slipway.mesh.istio.Istio;
+import dev.slipway.testing.Repeat;
+import dev.slipway.verify.PartitionLeaders;
+import dev.slipway.verify.existing.ClusterDescription;
+import dev.slipway.verify.existing.ExistingCluster;
+import dev.slipway.verify.existing.Twin;
+import java.io.ByteArrayOutputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.tools.ToolProvider;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests reading clusters, printing their specifications, and their twins. */
+@Tag("thorough")
+class TwinTest {
+  private final EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+
+  @ParameterizedTest
+  @CsvSource({"1, 6", "2, 20", "3, 600"})
+  void readsPrintsAndCompilesGeneratedSpecification(long seed, int acls, @TempDir Path temp)
+      throws Exception {
+    readPrintAndCompile(new GeneratedSpecs(seed).next(acls), temp);
+  }
+
+  @Test
+  @Repeat
+  void readsPrintsAndCompilesMoreAclsThanOneClassCanHave(@TempDir Path temp) throws Exception {
+    readPrintAndCompile(new GeneratedSpecs(4).next(8_000), temp);
+  }
+
+  private void readPrintAndCompile(ClusterSpec spec, Path temp) throws Exception {
+    try (EmbeddedDeployment kafka = target.deploy(spec)) {
+      ExistingCluster existing = ExistingCluster.of(kafka.clientSettings()).named(spec.name());
+      ClusterDescription read = existing.read();
+      SecuritySpec wanted = spec.security().orElseThrow();
+      SecuritySpec found = read.spec().security().orElseThrow();
+
+      assertThat(read.spec().quorum()).isEqualTo(spec.quorum());
+      assertThat(read.brokers().get(0).id()).isEqualTo(kafka.plan().brokerIds().get(0));
+      assertThat(read.spec().kafka().settings()).containsAllEntriesOf(spec.kafka().settings());
+      assertThat(read.spec().kafka().topics())
+          .containsExactlyInAnyOrderElementsOf(spec.kafka().topics());
+      assertThat(Set.copyOf(AclPlan.of(found))).isEqualTo(Set.copyOf(AclPlan.of(wanted)));
+      assertThat(found.acls()).isEqualTo(wanted.acls());
+      assertThat(found.quotas()).containsExactlyInAnyOrderElementsOf(wanted.quotas());
+      assertThat(compile(read.toJava("com.example.Production"), temp)).isEqualTo(read.spec());
+      read.writeTo(temp.resolve("stored/production.json"));
+      assertThat(existing.differencesFrom(temp.resolve("stored/production.json"))).isEmpty();
+    }
+  }
+
+  private static Object compile(String source, Path folder) throws Exception {
+    Path file =
+        Files.writeString(folder.resolve("Production.java"), source, StandardCharsets.US_ASCII);
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(
+                null,
+                errors,
+                errors,
+                "-proc:none",
+                "-nowarn",
+                "-d",
+                folder.toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                file.toString());
+    assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+    try (URLClassLoader loader =
+        new URLClassLoader(new URL[] {folder.toUri().toURL()}, TwinTest.class.getClassLoader())) {
+      return loader.loadClass("com.example.Production").getMethod("spec").invoke(null);
+    }
+  }
+
+  @Test
+  void reducesClusterCopiesNamedRecordsAndReportsDifferences(@TempDir Path temp) throws Exception {
+    try (EmbeddedDeployment production =
+            cluster("production")
+                .zookeeper(1)
+                .kafka(
+                    kafka ->
+                        kafka
+                            .brokers(2)
+                            .setting("num.io.threads", "3")
+                            .setting("log.retention.hours", "9")
+                            .topic("countries", topic -> topic.partitions(2))
+                            .topic("salaries"))
+                .deployTo(target);
+        KafkaProducer<String, String> producer =
+            Clients.producer(production.bootstrapServers(), Map.of());
+        Admin admin = Admin.create(production.clientSettings())) {
+      for (int number = 0; number < 10; number++) {
+        producer
+            .send(
+                new ProducerRecord<>("countries", number == 0 ? 0 : 1, "key", "country-" + number))
+            .get();
+      }
+      producer.send(new ProducerRecord<>("salaries", "secret")).get();
+      ExistingCluster existing =
+          ExistingCluster.of(production.clientSettings()).named("production");
+      ClusterDescription read = existing.read();
+      Twin twin = Twin.of(read.spec()).brokersUpTo(1);
+
+      assertThat(compile(read.toJava("com.example.Production"), temp)).isEqualTo(read.spec());
+      assertThat(twin.spec().kafka().settings())
+          .containsEntry("log.retention.hours", "9")
+          .doesNotContainKey("num.io.threads");
+      assertThat(twin.toString())
+          .contains(
+              "1 brokers run in place of 2",
+              "Kafka 3.9.2 runs in place of 3.9.0",
+              "replicas of topics are reduced: countries, salaries");
+      try (EmbeddedDeployment copy = twin.deployTo(target);
+          KafkaConsumer<String, String> consumer =
+              Clients.consumer(copy.bootstrapServers(), "reader")) {
+        assertThatThrownBy(() -> existing.copyRecords(copy, 4, "countries", "missing"))
+            .hasMessageStartingWith("topic missing: 0 partitions");
+        assertThat(existing.copyRecords(copy, 4, "countries")).isEqualTo(4);
+
+        List<String> values = new ArrayList<>();
+        consumer.assign(PartitionLeaders.of("countries", 2).toList());
+        Until.met(
+            () -> {
+              consumer
+                  .poll(Duration.ofMillis(100))
+                  .forEach(record -> values.add(record.partition() + " " + record.value()));
+              return values.size() >= 4;
+            });
+        assertThat(values)
+            .containsExactlyInAnyOrder("0 country-0", "1 country-7", "1 country-8", "1 country-9");
+        assertThat(consumer.endOffsets(PartitionLeaders.of("salaries", 1).toList()))
+            .containsValue(0L);
+      }
+
+      admin.createTopics(List.of(new NewTopic("late", 1, (short) 1))).all().get();
+      admin.createPartitions(Map.of("countries", NewPartitions.increaseTo(3))).all().get();
+      List<String> differences =
+          List.of(
+              "topic countries, partitions: 3 in the cluster, 2 in the specification",
+              "topic late: only in the cluster");
+      Until.met(() -> existing.differencesFrom(read.spec()).equals(differences));
+    }
+  }
+
+  /** Tests the extension with the twin of a specification for Kubernetes. */
+  @Nested
+  class InExtension {
+    @RegisterExtension
+    static final ClusterExtension TWIN =
+        ClusterExtension.of(
+            Twin.of(
+                cluster("orders")
+                    .kraft(3)
+                    .kafka(
+                        kafka ->
+                            kafka
+                                .brokers(1)
+                                .storage(persistent("100Gi"))
+                                .topic("payments")
+                                .topic("salaries"))
+                    .mesh(Istio.istio())
+                    .secured(security -> security.user("billing", user -> user.produce("payments")))
+                    .build()));
+
+    @Test
+    void hasPermissionsOfOriginal(Deployment twin) throws Exception {
+      SecuredClusters.assertWritesOnly("payments", twin.clientSettingsAs("billing"));
+    }
+  }
+}

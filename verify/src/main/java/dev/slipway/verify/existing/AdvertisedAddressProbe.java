@@ -1,0 +1,210 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+
+/**
+ * Checks that each broker responds at its advertised address. It uses only Kafka's admin client, so
+ * every mechanism of that client works.
+ */
+record AdvertisedAddressProbe(ExistingClients clients) {
+  private static final String BOOTSTRAP = "bootstrap";
+  private static final String ADDRESS = "advertised address";
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
+
+  /** The error of a broker that is asked for the settings of another one. */
+  private static final Pattern OTHER_BROKER =
+      Pattern.compile("Unexpected broker id, expected (\\d+)");
+
+  VerificationReport run() {
+    TimeLimit time = TimeLimit.in(clients.limit());
+    List<ProbeResult> results = new ArrayList<>();
+    Set<String> notes = new ConcurrentSkipListSet<>();
+    String servers = clients.setting(ExistingClients.BOOTSTRAP, "");
+    try {
+      Cluster cluster = withAdmin(clients, this::metadata);
+      results.add(
+          ProbeResult.passed(
+              BOOTSTRAP, servers, time.elapsed(), cluster.nodes().size() + " brokers"));
+      // Each check has a thread of its own, since it may wait until the time limit.
+      cluster.nodes().stream()
+          .sorted(Comparator.comparing(Node::id))
+          .map(
+              broker ->
+                  CompletableFuture.supplyAsync(
+                      () -> check(broker, cluster, notes), AdvertisedAddressProbe::inOwnThread))
+          .toList()
+          .forEach(result -> results.add(result.join()));
+    } catch (ExecutionException e) {
+      results.add(
+          ProbeResult.failed(
+              BOOTSTRAP,
+              servers,
+              time.elapsed(),
+              KafkaErrors.seen(e),
+              "the addresses of the brokers",
+              KafkaErrors.isRefusal(e)
+                  ? "the credentials or the certificate are not accepted"
+                  : "no broker can be reached there, or its listener has another security protocol"));
+    }
+    return new VerificationReport(clients.name(), results, List.copyOf(notes), time.elapsed());
+  }
+
+  private static void inOwnThread(Runnable check) {
+    Thread thread = new Thread(check, "slipway-verify-address");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private ProbeResult check(Node broker, Cluster cluster, Set<String> notes) {
+    TimeLimit time = TimeLimit.in(clients.limit());
+    String subject = "broker " + broker.id();
+    String address = new Endpoint(broker.host(), broker.port()).toString();
+    String expected = subject + " at " + address;
+    try {
+      return withAdmin(
+          clients.at(address),
+          admin -> {
+            if (!Objects.equals(
+                metadata(admin).clusterResource().clusterId(),
+                cluster.clusterResource().clusterId())) {
+              return ProbeResult.failed(
+                  ADDRESS,
+                  subject,
+                  time.elapsed(),
+                  "a broker of another cluster at " + address,
+                  expected,
+                  "the address belongs to another cluster");
+            }
+            return otherBroker(admin, broker, notes)
+                .map(
+                    other ->
+                        ProbeResult.failed(
+                            ADDRESS,
+                            subject,
+                            time.elapsed(),
+                            "broker " + other + " at " + address,
+                            expected,
+                            "addresses were swapped or are shared, or a proxy balances connections across the brokers"))
+                .orElseGet(() -> ProbeResult.passed(ADDRESS, subject, time.elapsed(), expected));
+          });
+    } catch (ExecutionException e) {
+      return ProbeResult.failed(
+          ADDRESS,
+          subject,
+          time.elapsed(),
+          "no response from " + address + ": " + KafkaErrors.seen(e),
+          expected,
+          "its advertised.listeners has an address that can't be resolved or reached from here, or it is down");
+    }
+  }
+
+  /**
+   * Returns the id of the broker that responds in place of this one. Only a broker itself returns
+   * its settings.
+   */
+  private Optional<String> otherBroker(Admin admin, Node broker, Set<String> notes)
+      throws ExecutionException, InterruptedException {
+    try {
+      admin
+          .describeConfigs(
+              List.of(new ConfigResource(ConfigResource.Type.BROKER, broker.idString())))
+          .all()
+          .get();
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof AuthorizationException) {
+        notes.add(
+            "which broker of the cluster responds at an address is not checked: the user lacks DESCRIBE_CONFIGS for the cluster");
+        return Optional.empty();
+      }
+      Matcher other = OTHER_BROKER.matcher(KafkaErrors.seen(e));
+      if (other.find()) {
+        return Optional.of(other.group(1));
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Returns the metadata of the server at the bootstrap address. Each request of the client goes to
+   * an advertised address, which may not respond, and it has no public access to its metadata.
+   */
+  private Cluster metadata(Admin admin) throws ExecutionException, InterruptedException {
+    DescribeClusterResult described =
+        admin.describeCluster(
+            new DescribeClusterOptions().timeoutMs(TimeLimit.millis(clients.limit().dividedBy(2))));
+    TimeLimit limit = TimeLimit.in(clients.limit());
+    try {
+      Object metadata = field(admin, "metadataManager");
+      do {
+        if (field(metadata, "cluster") instanceof Cluster cluster
+            && !cluster.isBootstrapConfigured()
+            && !cluster.nodes().isEmpty()) {
+          return cluster;
+        }
+      } while (!described.nodes().isDone() && limit.sleep(CHECK_INTERVAL));
+    } catch (ReflectiveOperationException | InaccessibleObjectException otherClient) {
+      // The response has the same addresses, if one of them can be reached.
+    }
+    return new Cluster(
+        described.clusterId().get(), described.nodes().get(), List.of(), Set.of(), Set.of());
+  }
+
+  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(owner);
+  }
+
+  private static <T> T withAdmin(ExistingClients clients, Request<T> request)
+      throws ExecutionException {
+    Admin admin;
+    try {
+      admin = clients.admin();
+    } catch (NotReadyException e) {
+      throw new ExecutionException(
+          Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+              .reduce((first, next) -> next)
+              .orElse(e));
+    }
+    try {
+      return request.with(admin);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ExecutionException(e);
+    } finally {
+      admin.close(Duration.ZERO);
+    }
+  }
+
+  private interface Request<T> {
+    T with(Admin admin) throws ExecutionException, InterruptedException;
+  }
+}

@@ -1,0 +1,180 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.ExistingZooKeeper;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.verify.existing.ClusterDescription.Broker;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+
+/** Expresses the brokers of a running cluster as parts of a specification. */
+final class BrokerTranslator {
+  /** The settings that are stated even with Kafka's default, since Slipway has another one. */
+  private static final Set<String> ALWAYS =
+      Set.of(
+          "default.replication.factor",
+          "min.insync.replicas",
+          "offsets.topic.replication.factor",
+          "transaction.state.log.replication.factor",
+          "transaction.state.log.min.isr");
+
+  /** The settings of an authorizer, whose values Kafka doesn't return. */
+  private static final Set<String> OF_AUTHORIZER =
+      Set.of("super.users", "allow.everyone.if.no.acl.found");
+
+  /** The first {@code metadata.version} of each release. */
+  private static final List<Map.Entry<Integer, String>> RELEASES =
+      List.of(
+          Map.entry(30, "4.3"),
+          Map.entry(28, "4.2"),
+          Map.entry(26, "4.1"),
+          Map.entry(22, "4.0"),
+          Map.entry(21, "3.9"),
+          Map.entry(20, "3.8"),
+          Map.entry(15, "3.7"),
+          Map.entry(12, "3.6"),
+          Map.entry(9, "3.5"),
+          Map.entry(8, "3.4"),
+          Map.entry(1, "3.3"));
+
+  private final List<Broker> brokers;
+  private final Map<Integer, Config> configs;
+  private final Map<String, Integer> features;
+  private final Omissions omissions;
+
+  /** Creates a translator with the settings of those brokers that have responded, by id. */
+  BrokerTranslator(
+      List<Broker> brokers,
+      Map<Integer, Config> configs,
+      Map<String, Integer> features,
+      Omissions omissions) {
+    this.brokers = brokers;
+    this.configs = configs;
+    this.features = features;
+    this.omissions = omissions;
+  }
+
+  /** Returns the value of the first broker that has a setting. */
+  private Optional<String> value(String key) {
+    return configs.values().stream()
+        .flatMap(config -> value(config, key).stream())
+        .filter(value -> !value.isBlank())
+        .findFirst();
+  }
+
+  private static Optional<String> value(Config config, String key) {
+    return Optional.ofNullable(config.get(key)).map(ConfigEntry::value);
+  }
+
+  boolean hasAuthorizer() {
+    return value("authorizer.class.name").isPresent();
+  }
+
+  /**
+   * Returns the quorum.
+   *
+   * @param voters reads the number of controllers
+   */
+  MetadataQuorum quorum(Supplier<Optional<Integer>> voters) {
+    Optional<String> connect = value("zookeeper.connect");
+    if (value("process.roles").isEmpty() && connect.isPresent()) {
+      int slash = connect.get().indexOf('/');
+      return slash < 0
+          ? new ExistingZooKeeper(connect.get(), "")
+          : new ExistingZooKeeper(
+              connect.get().substring(0, slash),
+              connect.get().substring(slash).replaceFirst("/$", ""));
+    }
+    Optional<Integer> controllers =
+        value("controller.quorum.voters").map(list -> list.split(",", -1).length).or(voters);
+    if (controllers.isEmpty()) {
+      omissions.add("the quorum is unknown, so one controller is assumed");
+    }
+    boolean areCombined =
+        configs.values().stream()
+            .allMatch(config -> value(config, "process.roles").orElse("").contains("controller"));
+    return !configs.isEmpty() && areCombined && controllers.orElse(0) == brokers.size()
+        ? new CombinedKraft()
+        : KraftSpec.builder().controllers(controllers.orElse(1)).build();
+  }
+
+  KafkaSpec kafka(List<TopicSpec> topics) {
+    KafkaSpec.Builder kafka = KafkaSpec.builder().brokers(brokers.size()).settings(settings());
+    release()
+        .ifPresentOrElse(
+            release -> {
+              kafka.version(release + ".0");
+              omissions.add(
+                  "the version is that of the metadata, since Kafka doesn't return its own",
+                  release);
+            },
+            () -> omissions.add("the version is unknown, so the default is assumed"));
+    int first = brokers.get(0).id();
+    if (brokers.get(brokers.size() - 1).id() - first >= brokers.size()) {
+      brokers.forEach(
+          broker ->
+              omissions.add("the ids of the brokers have gaps, so they begin with 0", broker.id()));
+    } else if (first != 0) {
+      kafka.firstId(first);
+    }
+    brokers.forEach(
+        broker -> broker.rack().ifPresent(rack -> omissions.add("racks are left out", rack)));
+    topics.forEach(kafka::topic);
+    return kafka.build();
+  }
+
+  private Optional<String> release() {
+    int level = features.getOrDefault("metadata.version", 0);
+    return RELEASES.stream()
+        .filter(release -> release.getKey() <= level)
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .or(
+            () ->
+                value("inter.broker.protocol.version")
+                    .map(version -> version.replaceFirst("^(\\d+\\.\\d+).*", "$1")));
+  }
+
+  private Map<String, String> settings() {
+    Map<String, String> settings = new TreeMap<>();
+    for (Config config : configs.values()) {
+      for (ConfigEntry entry : config.entries()) {
+        String key = entry.name();
+        if (entry.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG && !ALWAYS.contains(key)) {
+          continue;
+        }
+        if (OF_AUTHORIZER.contains(key)) {
+          omissions.add("permissions by settings are left out, so only ACLs give any", key);
+        } else if (SettingScope.of(key) == SettingScope.DEPLOYMENT || key.contains(".throttled.")) {
+          omissions.add("ids, addresses, folders and the security of listeners are left out");
+        } else if (entry.value() == null
+            || entry.isSensitive()
+            || Secrets.isSecret(key)
+            || !(SettingsCatalog.kafkaBroker().knows(key)
+                || SettingsCatalog.kafkaBroker("4.0").knows(key))) {
+          omissions.add("secret and unknown settings are left out", key);
+        } else {
+          settings.putIfAbsent(key, entry.value());
+          if (configs.values().stream()
+              .anyMatch(other -> !value(other, key).equals(Optional.of(entry.value())))) {
+            omissions.add(
+                "settings differ between brokers, of which the first one that has them counts",
+                key);
+          }
+        }
+      }
+    }
+    return settings;
+  }
+}

@@ -1,0 +1,93 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.Endpoint;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What a client can read of a running cluster. It contains no password and no key. */
+public final class ClusterDescription {
+  private final ClusterSpec spec;
+  private final List<Broker> brokers;
+  private final Map<String, Integer> features;
+  private final List<String> omissions;
+
+  ClusterDescription(
+      ClusterSpec spec,
+      List<Broker> brokers,
+      Map<String, Integer> features,
+      List<String> omissions) {
+    this.spec = spec;
+    this.brokers = List.copyOf(brokers);
+    this.features = Collections.unmodifiableMap(new TreeMap<>(features));
+    this.omissions = List.copyOf(omissions);
+  }
+
+  /**
+   * A registered broker.
+   *
+   * @param id its id
+   * @param address the address that it advertises to this client
+   * @param rack its {@code broker.rack}; empty if it has none
+   */
+  public record Broker(int id, Endpoint address, Optional<String> rack) {}
+
+  /** Returns the cluster as a specification. Equal clusters give equal specifications. */
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  /** Returns the brokers in the order of their ids. */
+  public List<Broker> brokers() {
+    return brokers;
+  }
+
+  /** Returns the levels of the finalized features, such as {@code metadata.version}. */
+  public Map<String, Integer> features() {
+    return features;
+  }
+
+  /** Returns what could not be read, or what the specification lacks or has in another form. */
+  public List<String> omissions() {
+    return omissions;
+  }
+
+  /**
+   * Writes the specification as JSON, which {@link Twin#of(Path)} reads. An existing file is
+   * replaced.
+   *
+   * @throws UncheckedIOException if the file can't be written
+   */
+  public void writeTo(Path file) {
+    SpecFile.write(spec, file);
+  }
+
+  /**
+   * Returns the source of a Java class whose method {@code spec()} builds the specification with
+   * the DSL.
+   *
+   * @param className the name of the class, with its package
+   * @throws IllegalArgumentException if that is no valid name
+   */
+  public String toJava(String className) {
+    return new JavaSource(spec).of(className);
+  }
+
+  /** Returns a summary, and a line for each omission. */
+  @Override
+  public String toString() {
+    return "%s: %s brokers, %s topics, %s users"
+            .formatted(
+                spec.name(),
+                brokers.size(),
+                spec.kafka().topics().size(),
+                spec.security().map(security -> security.users().size()).orElse(0))
+        + omissions.stream().map(omission -> "\n  - " + omission).collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,119 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/**
+ * Creates Kafka clients of a cluster from the settings of an application.
+ *
+ * @param limit the time limit for each response
+ */
+record ExistingClients(Map<String, Object> settings, String name, Duration limit) {
+  static final String BOOTSTRAP = "bootstrap.servers";
+
+  private static final int LONGEST_REQUEST = 30_000;
+
+  /** Returns the clients that first connect to another address. */
+  ExistingClients at(String address) {
+    Map<String, Object> other = new HashMap<>(settings);
+    other.put(BOOTSTRAP, address);
+    return new ExistingClients(other, name, limit);
+  }
+
+  String setting(String key, String byDefault) {
+    return String.valueOf(settings.getOrDefault(key, byDefault));
+  }
+
+  Admin admin() {
+    return making(() -> Admin.create(common()));
+  }
+
+  Consumer<byte[], byte[]> consumer() {
+    Map<String, Object> config = common();
+    // The settings of an application may name its group and its interceptors.
+    config.keySet().removeIf(key -> key.startsWith("group.") || key.equals("interceptor.classes"));
+    config.put("enable.auto.commit", false);
+    config.put("allow.auto.create.topics", false);
+    config.put("auto.offset.reset", "earliest");
+    config.put("isolation.level", "read_committed");
+    return making(
+        () ->
+            new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+  }
+
+  Producer<byte[], byte[]> producer() {
+    Map<String, Object> config = common();
+    config.put("max.in.flight.requests.per.connection", 1);
+    // Records that were compressed could exceed the size limit of their topic otherwise.
+    config.put("compression.type", "lz4");
+    config.put("max.request.size", 32 << 20);
+    return making(
+        () -> new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer()));
+  }
+
+  private <T> T making(Supplier<T> client) {
+    try {
+      return KafkaClients.making(client);
+    } catch (KafkaException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new NotReadyException(
+          FailureCode.ADDRESS_UNAVAILABLE,
+          context()
+              + "no client can be created: "
+              + KafkaErrors.seen(cause)
+              + "\n  fix: correct the client settings",
+          List.of(),
+          e);
+    }
+  }
+
+  private Map<String, Object> common() {
+    Map<String, Object> config = new HashMap<>(settings);
+    // The client id must be unique, because Kafka registers an MBean for it.
+    config.put("client.id", "slipway-read-" + UUID.randomUUID());
+    config.put("default.api.timeout.ms", TimeLimit.millis(limit));
+    config.put("request.timeout.ms", Math.min(LONGEST_REQUEST, TimeLimit.millis(limit)));
+    return config;
+  }
+
+  /** Returns the exception for a request without which nothing can be done. */
+  NotReadyException failure(String request, Throwable cause) {
+    IllegalStateException failure = KafkaErrors.failure(request, cause);
+    return new NotReadyException(
+        context()
+            + failure.getMessage()
+            + "\n  fix: "
+            + (KafkaErrors.isRefusal(cause)
+                ? "check the credentials and their permissions"
+                : "check the client settings; verify() shows which addresses can be reached"),
+        List.of(),
+        failure);
+  }
+
+  private String context() {
+    return "Cluster '" + name + "' at " + setting(BOOTSTRAP, "") + ": ";
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

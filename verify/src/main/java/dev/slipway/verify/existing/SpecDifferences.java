@@ -1,0 +1,117 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.internal.user.QuotaEntity;
+import dev.slipway.core.internal.user.SharedPermissions;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.model.QuotaSpec;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.plan.AclPlan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the parts of two specifications that can be read from a running cluster. */
+final class SpecDifferences {
+  private SpecDifferences() {}
+
+  /**
+   * Returns a line for each difference. The parts of a topic or user that only one has aren't
+   * listed.
+   */
+  static List<String> between(ClusterSpec stored, ClusterSpec running) {
+    Map<List<String>, String> before = facts(stored);
+    Map<List<String>, String> now = facts(running);
+    return Stream.concat(before.keySet().stream(), now.keySet().stream())
+        .distinct()
+        .filter(place -> !Objects.equals(before.get(place), now.get(place)))
+        .filter(
+            place ->
+                place.size() == 1
+                    || (before.containsKey(place.subList(0, 1))
+                        && now.containsKey(place.subList(0, 1))))
+        .map(
+            place ->
+                PrintableText.escaped(
+                    String.join(", ", place)
+                        + ": "
+                        + difference(before.get(place), now.get(place))))
+        .sorted()
+        .toList();
+  }
+
+  private static String difference(@Nullable String stored, @Nullable String running) {
+    if (stored == null) {
+      return (Objects.requireNonNull(running).isEmpty() ? "" : running + " ")
+          + "only in the cluster";
+    }
+    return running == null
+        ? (stored.isEmpty() ? "" : stored + " ") + "only in the specification"
+        : running + " in the cluster, " + stored + " in the specification";
+  }
+
+  /** Returns the values by their places. A place has a name, and a second one for a part. */
+  private static Map<List<String>, String> facts(ClusterSpec spec) {
+    Map<List<String>, String> facts = new HashMap<>();
+    KafkaSpec kafka = spec.kafka();
+    facts.put(List.of("brokers"), Integer.toString(kafka.brokers()));
+    facts.put(List.of("version"), kafka.version());
+    facts.put(
+        List.of("quorum"),
+        spec.quorum() instanceof KraftSpec || spec.quorum() instanceof CombinedKraft
+            ? "KRaft"
+            : "ZooKeeper");
+    kafka
+        .settings()
+        .forEach((key, value) -> facts.put(List.of("setting " + key), Secrets.masked(key, value)));
+    for (TopicSpec topic : kafka.topics()) {
+      String name = "topic " + topic.name();
+      facts.put(List.of(name), "");
+      facts.put(List.of(name, "partitions"), Integer.toString(topic.partitions()));
+      topic
+          .replicas()
+          .ifPresent(replicas -> facts.put(List.of(name, "replicas"), Integer.toString(replicas)));
+      topic
+          .settings()
+          .forEach((key, value) -> facts.put(List.of(name, key), Secrets.masked(key, value)));
+    }
+    spec.security()
+        .ifPresent(
+            security -> {
+              security.users().forEach(user -> facts.put(List.of("user " + user.name()), ""));
+              AclPlan.of(security)
+                  .forEach(acl -> facts.put(List.of("user " + acl.user(), text(acl)), ""));
+              SharedPermissions.acls(security)
+                  .forEach(acl -> facts.put(List.of("every user, " + text(acl)), ""));
+              for (QuotaSpec quota : security.quotas()) {
+                quota
+                    .limits()
+                    .forEach(
+                        (limit, value) ->
+                            facts.put(
+                                List.of(
+                                    "quota of " + QuotaEntity.of(quota, List.of()) + ", " + limit),
+                                value));
+              }
+            });
+    return facts;
+  }
+
+  private static String text(AclPlan acl) {
+    return "%s %s of %s %s%s%s"
+        .formatted(
+            acl.isDenied() ? "deny" : "allow",
+            acl.operation(),
+            acl.resource(),
+            acl.isPrefix() ? "with the prefix " : "",
+            acl.name(),
+            acl.host().equals("*") ? "" : " from " + acl.host());
+  }
+}

@@ -1,0 +1,38 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** Reads and writes a specification as a file of JSON. */
+final class SpecFile {
+  private SpecFile() {}
+
+  static ClusterSpec read(Path file) {
+    try {
+      return SpecJson.create().read(Files.readString(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "specification: " + file.toAbsolutePath() + " (expected: a readable file in UTF-8): " + e,
+          e);
+    }
+  }
+
+  /** Writes under another name first, so that a failure leaves an existing file as it is. */
+  static void write(ClusterSpec spec, Path file) {
+    try {
+      Path folder = Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+      Path aside =
+          Files.writeString(
+              folder.resolve(file.getFileName() + ".new"), SpecJson.create().write(spec) + "\n");
+      Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "specification: " + file.toAbsolutePath() + " (expected: a writable file): " + e, e);
+    }
+  }
+}

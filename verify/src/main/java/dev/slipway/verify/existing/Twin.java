@@ -1,0 +1,122 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.target.Deployment;
+import dev.slipway.core.target.Target;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Collectors;
+
+/**
+ * A small cluster for tests with the topics, portable settings, users, permissions and quotas of
+ * another one. It has no records, and its own passwords and certificates. Objects are immutable.
+ */
+public final class Twin {
+  private static final int BROKERS = 3;
+  private static final String SERVERS = "META-INF/slipway/server-bundle.properties";
+
+  private final ClusterSpec original;
+  private final ClusterSpec spec;
+  private final List<String> omissions;
+
+  private Twin(ClusterSpec original, int mostBrokers) {
+    TwinPlanner planner = new TwinPlanner(original, mostBrokers, version(original));
+    this.original = original;
+    this.spec = planner.spec();
+    this.omissions = planner.omissions();
+  }
+
+  /**
+   * Returns the twin of a specification, such as that of {@link ExistingCluster#read()} or of any
+   * deployment.
+   */
+  public static Twin of(ClusterSpec original) {
+    return new Twin(original, BROKERS);
+  }
+
+  /**
+   * Returns the twin of a specification in a file of JSON.
+   *
+   * @throws UncheckedIOException if the file can't be read
+   */
+  public static Twin of(Path file) {
+    return of(SpecFile.read(file));
+  }
+
+  /**
+   * Sets the largest number of brokers. The twin never has more than the original. If unspecified,
+   * 3.
+   *
+   * @throws IllegalArgumentException if the number is less than 1
+   */
+  @CheckReturnValue
+  public Twin brokersUpTo(int most) {
+    if (most < 1) {
+      throw new IllegalArgumentException("brokers: " + most + " (expected: >= 1)");
+    }
+    return new Twin(original, most);
+  }
+
+  /** Returns the specification of the twin. */
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  /** Returns what the twin lacks of the original, or has in a reduced form. */
+  public List<String> omissions() {
+    return omissions;
+  }
+
+  /**
+   * Starts the twin, and returns when it serves.
+   *
+   * @param <D> the type of deployment that the target returns
+   */
+  public <D extends Deployment> D deployTo(Target<D> target) {
+    return target.deploy(spec);
+  }
+
+  /**
+   * Returns the version of the server artifact on the class path that has the original's major
+   * version, or else of any.
+   */
+  private static String version(ClusterSpec original) {
+    List<String> versions = new ArrayList<>();
+    try {
+      for (URL descriptor : Collections.list(Twin.class.getClassLoader().getResources(SERVERS))) {
+        try (InputStream file = descriptor.openStream()) {
+          Properties properties = new Properties();
+          properties.load(file);
+          versions.add(properties.getProperty("kafka.version", KafkaSpec.DEFAULT_VERSION));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(SERVERS + ": can't be read", e);
+    }
+    boolean isSinceFour = KafkaSpec.isSinceFour(original.kafka().version());
+    return versions.stream()
+        .max(
+            Comparator.<String, Boolean>comparing(
+                    version -> KafkaSpec.isSinceFour(version) == isSinceFour)
+                .thenComparing(Comparator.naturalOrder()))
+        .orElse(KafkaSpec.DEFAULT_VERSION);
+  }
+
+  /** Returns the name, and a line for each omission. */
+  @Override
+  public String toString() {
+    return "Twin of "
+        + original.name()
+        + omissions.stream().map(omission -> "\n  - " + omission).collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,267 @@
+package dev.slipway.verify.existing;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.LayoutSpec;
+import dev.slipway.core.model.ListenerSecuritySpec;
+import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.PlacementSpec;
+import dev.slipway.core.model.PodSpec;
+import dev.slipway.core.model.ResourcesSpec;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.settings.SettingsCatalog;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Reduces a specification to one that runs on one computer. An instance is for one run. */
+final class TwinPlanner {
+  private static final String MINIMUM = "min.insync.replicas";
+  private static final String REPLICAS = "default.replication.factor";
+
+  /**
+   * The settings with a minimum of in-sync replicas, and those with the replicas that it is for.
+   */
+  private static final Map<String, List<String>> MINIMUMS =
+      Map.of(
+          MINIMUM,
+          List.of(REPLICAS, "offsets.topic.replication.factor"),
+          "transaction.state.log.min.isr",
+          List.of("transaction.state.log.replication.factor"),
+          "share.coordinator.state.topic.min.isr",
+          List.of("share.coordinator.state.topic.replication.factor"));
+
+  /** The number of replicas and ACLs up to which the default heap is enough. */
+  private static final int SMALL = 1_000;
+
+  private final ClusterSpec original;
+  private final int brokers;
+  private final String version;
+  private final Omissions omissions = new Omissions();
+
+  TwinPlanner(ClusterSpec original, int mostBrokers, String version) {
+    this.original = original;
+    this.brokers = Math.min(mostBrokers, original.kafka().brokers());
+    this.version = version;
+  }
+
+  /** Returns what {@link #spec()} has left out or reduced. */
+  List<String> omissions() {
+    return omissions.lines();
+  }
+
+  ClusterSpec spec() {
+    ClusterSpec.Builder twin =
+        ClusterSpec.builder().name(original.name()).quorum(quorum()).kafka(kafka());
+    original.security().map(this::security).ifPresent(twin::security);
+    KafkaSpec kafka = original.kafka();
+    Map.of(
+            "mesh", original.mesh().isPresent(),
+            "external listeners", !original.listeners().isEmpty(),
+            "monitoring", original.monitoring().isPresent() || kafka.jmx().isPresent(),
+            "allowed ServiceAccounts", !original.clients().isEmpty(),
+            "image", kafka.image().isPresent(),
+            "volumes", !kafka.storage().equals(StorageSpec.ephemeral()),
+            "resources", !kafka.resources().equals(ResourcesSpec.unspecified()),
+            "placement", !kafka.placement().equals(PlacementSpec.unspecified()),
+            "options of pods", !kafka.pod().equals(PodSpec.unspecified()),
+            "ids and layout", !kafka.layout().equals(LayoutSpec.unspecified()))
+        .forEach(
+            (part, isSpecified) -> {
+              if (isSpecified) {
+                omissions.add("left out", part);
+              }
+            });
+    return twin.build();
+  }
+
+  /** Returns one node for the metadata, so that tests can stop any broker. */
+  private MetadataQuorum quorum() {
+    boolean usesKraft =
+        original.quorum() instanceof KraftSpec || original.quorum() instanceof CombinedKraft;
+    if (!usesKraft && !KafkaSpec.isSinceFour(version)) {
+      omissions.add("the quorum is one ZooKeeper server");
+      return ZooKeeperSpec.builder().servers(1).build();
+    }
+    omissions.add("the quorum is one controller");
+    return KraftSpec.builder().controllers(1).build();
+  }
+
+  private KafkaSpec kafka() {
+    KafkaSpec kafka = original.kafka();
+    if (brokers < kafka.brokers()) {
+      omissions.add(brokers + " brokers run in place of " + kafka.brokers());
+    }
+    if (!version.equals(kafka.version())) {
+      omissions.add("Kafka " + version + " runs in place of " + kafka.version());
+    }
+    Map<String, String> settings = settings(kafka.settings());
+    List<TopicSpec> topics = kafka.topics().stream().map(topic -> topic(topic, settings)).toList();
+    KafkaSpec.Builder twin =
+        KafkaSpec.builder().brokers(brokers).version(version).settings(settings);
+    topics.forEach(twin::topic);
+    long size =
+        topics.stream().mapToLong(TopicSpec::partitions).sum()
+            + original.security().map(security -> AclPlan.of(security).size() / 10).orElse(0);
+    if (size > SMALL) {
+      // Each broker has the metadata of all partitions, and may have a replica of each.
+      twin.resources(resources -> resources.heap(DataSize.mebibytes(256 + size / 16)));
+    }
+    return twin.build();
+  }
+
+  private Map<String, String> settings(Map<String, String> specified) {
+    Map<String, String> settings =
+        portable(
+            specified,
+            SettingsCatalog.kafkaBroker(version),
+            key -> SettingScope.of(key) == SettingScope.PORTABLE,
+            "settings of brokers");
+    settings.replaceAll(
+        (key, value) ->
+            key.endsWith("replication.factor")
+                ? Integer.toString(reduced(number(value), brokers, "replication factors", key))
+                : value);
+    MINIMUMS.forEach(
+        (minimum, factors) -> {
+          int most =
+              factors.stream()
+                  .mapToInt(factor -> mostInSync(replicas(settings, factor)))
+                  .min()
+                  .orElseThrow();
+          settings.computeIfPresent(
+              minimum,
+              (key, value) ->
+                  Integer.toString(
+                      reduced(number(value), most, "minimums of in-sync replicas", key)));
+        });
+    return settings;
+  }
+
+  /**
+   * Returns a replication factor of the brokers: the specified one, or else the default of Slipway.
+   */
+  private int replicas(Map<String, String> settings, String factor) {
+    return settings.containsKey(factor) ? number(settings.get(factor)) : Math.min(3, brokers);
+  }
+
+  /** Returns the largest minimum with which one broker can stop, which a plan requires. */
+  private static int mostInSync(int replicas) {
+    return Math.max(1, replicas - 1);
+  }
+
+  private TopicSpec topic(TopicSpec topic, Map<String, String> ofBrokers) {
+    TopicSpec.Builder twin = TopicSpec.builder().name(topic.name()).partitions(topic.partitions());
+    int replicas =
+        reduced(
+            topic.replicas().orElseGet(() -> replicas(ofBrokers, REPLICAS)),
+            brokers,
+            "replicas of topics",
+            topic.name());
+    topic.replicas().ifPresent(specified -> twin.replicas(replicas));
+    Map<String, String> settings =
+        portable(
+            topic.settings(),
+            SettingsCatalog.kafkaTopic(version),
+            key -> !key.matches("(remote|local)\\..*|.*\\.throttled\\..*"),
+            "settings of topics");
+    // Without a setting, the minimum of the brokers follows their replication factor.
+    int minimum =
+        number(
+            settings.getOrDefault(
+                MINIMUM,
+                ofBrokers.getOrDefault(
+                    MINIMUM,
+                    Integer.toString(mostInSync(Math.min(3, replicas(ofBrokers, REPLICAS)))))));
+    if (replicas > 1 && minimum > mostInSync(replicas)) {
+      settings.put(
+          MINIMUM,
+          Integer.toString(
+              reduced(
+                  minimum, mostInSync(replicas), "minimums of in-sync replicas", topic.name())));
+    }
+    return twin.settings(settings).build();
+  }
+
+  private int reduced(int number, int most, String what, String name) {
+    if (number > most) {
+      omissions.add(what + " are reduced", name);
+    }
+    return Math.min(number, most);
+  }
+
+  private static int number(String value) {
+    return Integer.parseInt(value.strip());
+  }
+
+  private Map<String, String> portable(
+      Map<String, String> settings,
+      SettingsCatalog catalog,
+      Predicate<String> isPortable,
+      String what) {
+    Map<String, String> portable = new TreeMap<>();
+    settings.forEach(
+        (key, value) -> {
+          if (!isPortable.test(key) || Secrets.isSecret(key) || value.contains("${")) {
+            omissions.add(what + " that depend on their environment are left out", key);
+          } else if (catalog.find(key).isEmpty() || catalog.rejectionOf(key, value).isPresent()) {
+            omissions.add(what + " that Kafka " + version + " doesn't accept are left out", key);
+          } else {
+            portable.put(key, value);
+          }
+        });
+    return portable;
+  }
+
+  private SecuritySpec security(SecuritySpec security) {
+    SecuritySpec.Builder twin = SecuritySpec.builder();
+    security.users().forEach(user -> twin.user(user(user)));
+    security.acls().forEach(twin::acl);
+    security.quotas().forEach(twin::quota);
+    ListenerSecuritySpec client = security.listener("client");
+    long anonymous = security.users().stream().filter(TwinPlanner::isAnonymous).count();
+    if (anonymous == security.users().size() && anonymous > 0 && client.plaintext().isPresent()) {
+      twin.plaintext("client", client.plaintext().get());
+    } else if (anonymous > 0) {
+      twin.listener("client", Authentication.NONE);
+    } else if (client
+        .authentication()
+        .filter(way -> way != Authentication.MUTUAL_TLS && way != Authentication.NONE)
+        .isPresent()) {
+      twin.listener("client", Authentication.SCRAM_SHA_512);
+    }
+    omissions.add("users have new passwords or certificates, for one listener");
+    return twin.build();
+  }
+
+  private static boolean isAnonymous(UserSpec user) {
+    return user.authentication().equals(Optional.of(Authentication.NONE));
+  }
+
+  /** Returns a user with the same permissions, which authenticates as the listener requires. */
+  private static UserSpec user(UserSpec user) {
+    UserSpec.Builder twin = UserSpec.builder().name(user.name()).admin(user.admin());
+    user.produces().forEach(twin::produce);
+    user.consumes().forEach(twin::consume);
+    user.groups().forEach(twin::group);
+    user.transactionalIds().forEach(twin::transactionalId);
+    user.streamsApplications().forEach(twin::streamsApplication);
+    user.acls().forEach(twin::acl);
+    user.producerByteRate().ifPresent(twin::producerByteRate);
+    user.consumerByteRate().ifPresent(twin::consumerByteRate);
+    user.requestPercentage().ifPresent(twin::requestPercentage);
+    return (isAnonymous(user) ? twin.authentication(Authentication.NONE) : twin).build();
+  }
+}
