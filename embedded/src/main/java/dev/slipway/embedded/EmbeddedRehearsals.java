@@ -7,8 +7,10 @@ import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.migration.ZooKeeperMetadata;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
@@ -92,14 +94,20 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
             kafka ->
                 kafka
                     .brokers(migration.deployed().kafka().brokers())
-                    .layout(migration.deployed().kafka().layout()))
+                    .layout(onlyIds(migration.deployed().kafka())))
         .migration(
             new MigrationSpec(
                 KraftSpec.builder()
                     .controllers(migration.controllers().count())
-                    .layout(migration.controllers().layout())
+                    .layout(onlyIds(migration.controllers()))
                     .build(),
                 phase))
         .build();
+  }
+
+  private static LayoutSpec onlyIds(NodeSpec nodes) {
+    LayoutSpec.Builder layout = LayoutSpec.builder();
+    nodes.layout().firstId().ifPresent(layout::firstId);
+    return layout.build();
   }
 }

@@ -133,7 +133,8 @@ final class DynamicConfigParts {
    */
   private boolean isReplicaDefault(String file, String line) {
     return COPIES.matcher(line).matches()
-        && controllersWithoutVolumes.stream().anyMatch(file::startsWith);
+        && controllersWithoutVolumes.stream()
+            .anyMatch(prefix -> file.matches(prefix + "\\d+\\..*"));
   }
 
   private boolean isDynamic(String line) {

@@ -151,7 +151,9 @@ final class BrokerTranslator {
     for (Config config : configs.values()) {
       for (ConfigEntry entry : config.entries()) {
         String key = entry.name();
-        if (entry.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG && !ALWAYS.contains(key)) {
+        // A setting without a value has the source of its synonym.
+        if ((entry.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG && !ALWAYS.contains(key))
+            || (entry.value() == null && !entry.isSensitive())) {
           continue;
         }
         if (OF_AUTHORIZER.contains(key)) {

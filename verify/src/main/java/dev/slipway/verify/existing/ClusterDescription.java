@@ -10,23 +10,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a client can read of a running cluster. It contains no password and no key. */
 public final class ClusterDescription {
   private final ClusterSpec spec;
   private final List<Broker> brokers;
   private final Map<String, Integer> features;
+  private final List<String> failures;
   private final List<String> omissions;
 
   ClusterDescription(
       ClusterSpec spec,
       List<Broker> brokers,
       Map<String, Integer> features,
+      List<String> failures,
       List<String> omissions) {
     this.spec = spec;
     this.brokers = List.copyOf(brokers);
     this.features = Collections.unmodifiableMap(new TreeMap<>(features));
-    this.omissions = List.copyOf(omissions);
+    this.failures = List.copyOf(failures);
+    this.omissions = Stream.concat(failures.stream(), omissions.stream()).toList();
   }
 
   /**
@@ -56,6 +60,11 @@ public final class ClusterDescription {
   /** Returns what could not be read, or what the specification lacks or has in another form. */
   public List<String> omissions() {
     return omissions;
+  }
+
+  /** Returns those omissions that are failed requests. */
+  List<String> failures() {
+    return failures;
   }
 
   /**

@@ -35,6 +35,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -50,7 +51,11 @@ final class ClusterReader {
 
   private final Admin admin;
   private final ExistingClients clients;
+  private final Omissions failures = new Omissions();
   private final Omissions omissions = new Omissions();
+
+  /** Whether a request was denied, which shows that the cluster has an authorizer. */
+  private boolean wasDenied;
 
   ClusterReader(Admin admin, ExistingClients clients) {
     this.admin = admin;
@@ -100,12 +105,13 @@ final class ClusterReader {
     new UserTranslator(omissions)
         .security(
             permissions,
-            nodes.hasAuthorizer(),
+            wasDenied || nodes.hasAuthorizer(),
             limits,
             optional("users with passwords", users).orElse(List.of()),
             clients.setting("security.protocol", "PLAINTEXT"))
         .ifPresent(spec::security);
-    return new ClusterDescription(spec.build(), brokers, features, omissions.lines());
+    return new ClusterDescription(
+        spec.build(), brokers, features, failures.lines(), omissions.lines());
   }
 
   private Map<Integer, KafkaFuture<Config>> requestSettings(List<Broker> brokers) {
@@ -259,13 +265,14 @@ final class ClusterReader {
       return Optional.of(await(response));
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      wasDenied |= cause instanceof AuthorizationException;
       if (!(cause instanceof SecurityDisabledException
           || cause instanceof UnknownTopicOrPartitionException)) {
         String reason = what + " can't be read (" + cause.getClass().getSimpleName() + ")";
         if (name.equals("")) {
-          omissions.add(reason);
+          failures.add(reason);
         } else {
-          omissions.add(reason, name);
+          failures.add(reason, name);
         }
       }
       return Optional.empty();

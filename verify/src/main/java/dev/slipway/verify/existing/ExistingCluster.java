@@ -2,6 +2,7 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
@@ -52,9 +54,17 @@ public final class ExistingCluster {
   /**
    * Sets the name of the cluster in specifications and reports. If unspecified, {@value
    * ClusterSpec#DEFAULT_NAME}.
+   *
+   * @throws IllegalArgumentException if it is no DNS label of at most 30 characters
    */
   @CheckReturnValue
   public ExistingCluster named(String clusterName) {
+    if (!clusterName.matches("[a-z]([-a-z0-9]{0,28}[a-z0-9])?")) {
+      throw new IllegalArgumentException(
+          "cluster name: "
+              + PrintableText.of(clusterName)
+              + " (expected: at most 30 lower-case letters, digits and hyphens, beginning with a letter)");
+    }
     return new ExistingCluster(settings, clusterName, limit);
   }
 
@@ -87,13 +97,17 @@ public final class ExistingCluster {
 
   /**
    * Reads the cluster, and returns a line for each difference to a specification that {@link
-   * #read()} has returned before; empty if there is none.
+   * #read()} has returned before; empty if there is none. The first lines name the parts that can't
+   * be read.
    *
    * @throws NotReadyException if the cluster doesn't respond, or refuses the credentials
    */
   @CheckReturnValue
   public List<String> differencesFrom(ClusterSpec stored) {
-    return SpecDifferences.between(stored, read().spec());
+    ClusterDescription now = read();
+    return Stream.concat(
+            now.failures().stream(), SpecDifferences.between(stored, now.spec()).stream())
+        .toList();
   }
 
   /**

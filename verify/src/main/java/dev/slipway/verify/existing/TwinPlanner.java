@@ -136,11 +136,14 @@ final class TwinPlanner {
                 : value);
     MINIMUMS.forEach(
         (minimum, factors) -> {
+          // Kafka ignores the minimum for partitions with one replica.
           int most =
-              factors.stream()
-                  .mapToInt(factor -> mostInSync(replicas(settings, factor)))
-                  .min()
-                  .orElseThrow();
+              mostInSync(
+                  factors.stream()
+                      .mapToInt(factor -> replicas(settings, factor))
+                      .filter(replicas -> replicas > 1)
+                      .min()
+                      .orElse(brokers));
           settings.computeIfPresent(
               minimum,
               (key, value) ->

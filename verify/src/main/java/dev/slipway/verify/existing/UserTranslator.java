@@ -39,6 +39,14 @@ final class UserTranslator {
   private static final String USER = "User:";
   private static final String ANONYMOUS = "anonymous";
   private static final int LONGEST_NAME = 48;
+
+  /**
+   * An address as Java prints it. Kafka compares the texts, so no client has one in another form.
+   */
+  private static final Pattern ADDRESS =
+      Pattern.compile(
+          "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}|([0-9a-f]{1,4}:){7}[0-9a-f]{1,4}");
+
   private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)\\s*CN=([^,]+)");
   private static final Pattern RESERVED =
       Pattern.compile(
@@ -216,7 +224,7 @@ final class UserTranslator {
         && OPERATIONS.contains(acl.entry().operation().name())
         && !name.isEmpty()
         && name.equals(TextFormat.RESOURCE_NAME.normalize(name))
-        && acl.entry().host().matches("\\*|[0-9.]+|[0-9a-f]*:[0-9a-f:]+")
+        && (acl.entry().host().equals("*") || ADDRESS.matcher(acl.entry().host()).matches())
         && (acl.pattern().resourceType() != ResourceType.TOPIC
             || isAny
             || name.matches("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}"))
@@ -246,7 +254,14 @@ final class UserTranslator {
   private Optional<QuotaSpec> quota(QuotaEntity entity, Map<String, Double> limits) {
     QuotaSpec.Builder quota = QuotaSpec.builder();
     for (Map.Entry<String, String> part : entity.names().entrySet()) {
-      switch (part.getValue().isEmpty() ? "" : part.getKey()) {
+      boolean isValid =
+          !part.getValue().isEmpty()
+              && (!part.getKey().equals(QuotaEntity.IP)
+                  || part.getValue().equals(QuotaSpec.DEFAULT)
+                  || ADDRESS.matcher(part.getValue()).matches());
+      switch (isValid && limits.values().stream().allMatch(limit -> limit > 0)
+          ? part.getKey()
+          : "") {
         case QuotaEntity.USER -> quota.user(names.getOrDefault(part.getValue(), part.getValue()));
         case QuotaEntity.CLIENT_ID -> quota.clientId(part.getValue());
         case QuotaEntity.IP -> quota.ip(part.getValue());

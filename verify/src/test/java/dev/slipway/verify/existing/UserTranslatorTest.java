@@ -93,6 +93,24 @@ class UserTranslatorTest {
   }
 
   @Test
+  void listsQuotasThatSpecificationCannotHave() {
+    Map<QuotaEntity, Map<String, Double>> quotas =
+        Map.of(
+            new QuotaEntity(Map.of(QuotaEntity.CLIENT_ID, "till")),
+                Map.of("producer_byte_rate", 0.0),
+            new QuotaEntity(Map.of(QuotaEntity.IP, "10.0.0")),
+                Map.of("connection_creation_rate", 1.0));
+
+    assertThat(
+            new UserTranslator(omissions)
+                .security(Optional.of(List.of()), true, quotas, List.of(), "SSL")
+                .orElseThrow()
+                .quotas())
+        .isEmpty();
+    assertThat(omissions.lines().get(0)).endsWith("left out: client-id till, ip 10.0.0");
+  }
+
+  @Test
   void keepsQuotasOfClusterWithoutAuthorizer() {
     Map<QuotaEntity, Map<String, Double>> quotas =
         Map.of(

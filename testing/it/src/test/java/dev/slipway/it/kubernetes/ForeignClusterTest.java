@@ -307,6 +307,10 @@ class ForeignClusterTest {
     ClusterDescription read = as("billing", USERS).read();
 
     assertThat(read.spec().kafka().topics()).hasSize(4);
+    assertThat(read.spec().security()).isPresent();
+    assertThat(as("billing", USERS).differencesFrom(read.spec()))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("can't be read"));
     assertThat(read.omissions())
         .contains(
             "ACLs can't be read (ClusterAuthorizationException)",

@@ -16,6 +16,7 @@ import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.TestGroup;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ class LayoutClusterTest {
                   == null);
       assertThat(kafka.backup().to(folder).records()).isGreaterThanOrEqualTo(ledger.size());
 
-      try (KubernetesDeployment migrated =
+      ClusterSpec kraft =
           cluster(one)
               .kraft(
                   controllers ->
@@ -83,7 +84,11 @@ class LayoutClusterTest {
                           .controllers(1)
                           .storage(persistent("1Gi"))
                           .layout(Layouts::ofControllers))
-              .deployTo(real.target())) {
+              .build();
+      if (TestGroup.REPEAT.isSelected()) {
+        assertThat(real.target().rehearse(kraft).failures()).isEmpty();
+      }
+      try (KubernetesDeployment migrated = real.target().deploy(kraft)) {
         ledger.check(migrated);
         migrated.verify(Until.LIMIT).orThrow();
         assertThat(migrated.controller(7).name()).isEqualTo("quorum-0");

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.PortSpec.Use;
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
@@ -181,6 +183,44 @@ class LayoutPlansTest {
         .extracting(Problem::value)
         .containsOnly(
             "request_percentage", "1Mi", "byte_rate", "ip till", "client-id till, ip 192.0.2.1");
+  }
+
+  @Test
+  void keepsMinimumOfBrokersInTwinWhoseDefaultIsOneReplica() {
+    ClusterSpec original =
+        cluster()
+            .kraft(3)
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(5)
+                        .setting("default.replication.factor", "1")
+                        .setting("min.insync.replicas", "2")
+                        .topic("orders", topic -> topic.replicas(5)))
+            .build();
+
+    KafkaSpec twin = Twin.of(original).spec().kafka();
+
+    assertThat(twin.settings()).isEqualTo(original.kafka().settings());
+    assertThat(twin.topics())
+        .containsExactly(TopicSpec.builder().name("orders").replicas(3).build());
+  }
+
+  @Test
+  void refusesNumberOfAnotherPortOfPod() {
+    assertThat(
+            errors(
+                cluster()
+                    .kraft()
+                    .kafka(
+                        kafka ->
+                            kafka
+                                .brokers(3)
+                                .layout(layout -> layout.port(Use.CONTROLLER, "controller", 9094)))
+                    .expose(nodePortPerBroker())))
+        .singleElement()
+        .asString()
+        .contains("another number than the listener external");
   }
 
   @Test

@@ -20,7 +20,7 @@ public final class Checks {
       ProblemList problems) {
     TextChecks.run(inputs, problems);
     NameChecks.run(inputs, problems);
-    LayoutChecks.run(inputs, problems);
+    LayoutChecks.run(inputs, listeners, problems);
     PodMetadataChecks.run(inputs, problems);
     SizeChecks.run(inputs, problems);
     AmountChecks.run(inputs, problems);

@@ -10,8 +10,11 @@ import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.CompanionPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.ResourceNames;
@@ -19,6 +22,7 @@ import dev.slipway.core.problem.ProblemCode;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -39,11 +43,11 @@ final class LayoutChecks {
     this.problems = problems;
   }
 
-  static void run(PlanningContext inputs, ProblemList problems) {
+  static void run(PlanningContext inputs, List<ListenerPlan> listeners, ProblemList problems) {
     LayoutChecks checks = new LayoutChecks(inputs, problems);
     inputs.nodes().forEach(checks::ids);
     if (inputs.facts() instanceof KubernetesFacts facts) {
-      inputs.nodes().forEach(checks::ports);
+      inputs.nodes().forEach((role, nodes) -> checks.ports(role, nodes, listeners));
       inputs.nodes().forEach(checks::labels);
       checks.names();
       facts
@@ -105,16 +109,38 @@ final class LayoutChecks {
     }
   }
 
-  private void ports(NodeRole role, NodeSpec nodes) {
-    Set<Use> possible = EnumSet.copyOf(layout(role).ports().keySet());
+  /** Returns the uses of the ports of a pod that no layout sets, by number. */
+  private Map<Integer, String> otherPorts(NodeRole role, List<ListenerPlan> listeners) {
     Map<Integer, String> numbers = new HashMap<>();
+    inputs
+        .rules()
+        .ifPresent(
+            rules ->
+                rules.reservedPorts().forEach(port -> numbers.put(port, "a port of the mesh")));
+    // Monitoring and security can be added later, when the layout can't change.
+    if (role == NodeRole.ZOOKEEPER) {
+      numbers.put(KubernetesPorts.ZOOKEEPER_METRICS, "the port for metrics");
+    } else {
+      numbers.put(KubernetesPorts.KAFKA_METRICS, "the port for metrics");
+      Stream.of(KubernetesPorts.MIGRATION, SecurityPlan.MIGRATION_CONTROLLER_PORT)
+          .forEach(port -> numbers.put(port, "a port for the change to TLS"));
+    }
+    if (role == NodeRole.BROKER) {
+      listeners.forEach(
+          listener -> numbers.put(listener.port(), "the listener " + listener.name()));
+    }
+    return numbers;
+  }
+
+  private void ports(NodeRole role, NodeSpec nodes, List<ListenerPlan> listeners) {
+    Set<Use> possible = EnumSet.copyOf(layout(role).ports().keySet());
+    Map<Integer, String> numbers = otherPorts(role, listeners);
     Set<String> names = new HashSet<>(Set.of(MonitoringPlan.PORT));
     if (role == NodeRole.BROKER) {
       if (!(inputs.spec().quorum() instanceof CombinedKraft)) {
         possible.remove(Use.CONTROLLER);
       }
-      numbers.put(inputs.spec().kafka().clientPort(), "kafka.clientPort");
-      numbers.put(inputs.spec().kafka().internalPort(), "kafka.internalPort");
+
       inputs.spec().listeners().forEach(listener -> names.add("tcp-" + listener.name()));
     }
     Set<Use> specified = EnumSet.noneOf(Use.class);

@@ -9,7 +9,7 @@ public final class ReservedSettings {
   private static final String PROTOCOLS =
       "leave it out: Slipway sets the protocol of all listeners";
   private static final String LISTENERS = "use expose(...), clientPort(...) or internalPort(...)";
-  private static final String IDS = "leave it out: ids are the nodes' ordinals";
+  private static final String IDS = "leave it out, or use firstId(...)";
   private static final String FOLDERS = "use storage(...); Slipway sets the folder";
 
   private static final Map<String, String> BROKER = broker();
