@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a client can read of a running cluster. It contains no password and no key. */
+/** A running cluster as a client can read it. It contains no password and no key. */
 public final class ClusterDescription {
   private final ClusterSpec spec;
   private final List<Broker> brokers;

@@ -3,7 +3,7 @@ package dev.slipway.verify.existing;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a setting of brokers belongs to, which decides whether another cluster can have it. */
+/** The scope of a setting of brokers, which decides whether another cluster can have it. */
 enum SettingScope {
   /** Ids, addresses, folders, quorum and security, which Slipway derives from a specification. */
   DEPLOYMENT(

@@ -21,9 +21,7 @@ public final class QuorumChecks {
    */
   private static final Pattern CLUSTER_ID = Pattern.compile("[A-Za-z0-9_-]{21}[AQgw]");
 
-  /**
-   * What Kafka stores from 3.9 on. It writes other characters in UTF-8, but reads them as Latin-1.
-   */
+  /** Ids that Kafka 3.9 stores. It writes other characters in UTF-8, but reads them as Latin-1. */
   private static final Pattern ANY_CLUSTER_ID = Pattern.compile("[ -~]{1,255}");
 
   private QuorumChecks() {}
