@@ -32,6 +32,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
+import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.MalformedURLException;

@@ -56,7 +56,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
 
   /** Creates a target for the Kubernetes cluster that the client is connected to. */
   public static KubernetesTarget of(KubernetesClient client) {
-    return new KubernetesTarget(TargetOptions.of(client, READY_LIMIT, new NoProgress()));
+    return new KubernetesTarget(TargetOptions.of(client, READY_LIMIT));
   }
 
   /**
@@ -422,11 +422,5 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   @Override
   public int hashCode() {
     return options.hashCode();
-  }
-
-  /** A progress listener that does nothing. All instances are equal, so that equal targets are. */
-  private record NoProgress() implements Consumer<Progress> {
-    @Override
-    public void accept(Progress progress) {}
   }
 }

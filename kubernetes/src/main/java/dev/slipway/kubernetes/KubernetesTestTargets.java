@@ -1,13 +1,11 @@
 package dev.slipway.kubernetes;
 
-import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.loading.ContextLoader;
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.Target;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.core.target.TestTargetProvider;
+import dev.slipway.kubernetes.internal.testrun.NamespacedTestTarget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.ServiceLoader;
@@ -53,45 +51,6 @@ public final class KubernetesTestTargets implements TestTargetProvider {
    */
   public static TestTarget on(
       KubernetesClient client, Target<KubernetesDeployment> target, TestRun run) {
-    TestNamespaces namespaces = new TestNamespaces(client, run);
-    namespaces.sweep();
-    return new OnCluster(client, target, namespaces);
-  }
-
-  private record OnCluster(
-      KubernetesClient client, Target<KubernetesDeployment> target, TestNamespaces namespaces)
-      implements TestTarget {
-    @Override
-    public Deployment deploy(Request request) {
-      if (request.reused() && ListenerNeeds.of(request.spec()).namedPorts().isEmpty()) {
-        return taken(namespaces.reused(request.spec()));
-      }
-      ClusterSpec spec = namespaces.moved(request.spec());
-      try {
-        return target.deploy(spec);
-      } catch (RuntimeException e) {
-        namespaces.remove(spec);
-        throw e;
-      }
-    }
-
-    private Deployment taken(ClusterSpec reused) {
-      // Refreshes the time of last use first, so that no other test run removes the namespace
-      // meanwhile.
-      namespaces.used(reused);
-      KubernetesDeployment taken = target.deploy(reused);
-      try {
-        namespaces.used(reused);
-        return taken;
-      } catch (RuntimeException e) {
-        taken.close();
-        throw e;
-      }
-    }
-
-    @Override
-    public void close() {
-      client.close();
-    }
+    return NamespacedTestTarget.open(client, target, run);
   }
 }

@@ -29,7 +29,7 @@ public final class ConfigurationProperty<T> {
           "target",
           ValueType.text("the name of a target"),
           "embedded",
-          "Where the clusters of JUnit tests run: `embedded`, `k3s`, `kubernetes`, or a custom target");
+          "Where the clusters of JUnit tests run: `embedded`, `k3s`, `kubernetes`, `strimzi`, or a custom target");
 
   /** A switch that leaves the clusters of a session running for the next test run. */
   public static final ConfigurationProperty<Boolean> REUSE =

@@ -31,7 +31,8 @@ final class TlsSockets {
             context(security)
                 .getSocketFactory()
                 .createSocket(connected, host, connected.getPort(), true);
-    if (!host.equals(LOOPBACK)) {
+    if (!host.equals(LOOPBACK)
+        && !"".equals(security.clientSettings().get("ssl.endpoint.identification.algorithm"))) {
       SSLParameters parameters = socket.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
       socket.setSSLParameters(parameters);

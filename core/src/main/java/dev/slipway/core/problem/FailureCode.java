@@ -41,6 +41,8 @@ public enum FailureCode {
   MIGRATION_INCOMPLETE,
   /** Kafka has refused a request. */
   KAFKA_REFUSED,
+  /** The Strimzi operator has refused a resource. */
+  OPERATOR_REFUSED,
   /** The time limit has passed. The next deployment continues. */
   TIMED_OUT,
   /** The thread was interrupted. The next deployment continues. */

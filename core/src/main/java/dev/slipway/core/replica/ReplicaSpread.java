@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.apiguardian.api.API;
 
@@ -59,6 +60,33 @@ public final class ReplicaSpread {
     ReplicaSpread spread = new ReplicaSpread(partitions, racks);
     spread.partitions.replaceAll(spread::settled);
     return spread.changedFrom(partitions);
+  }
+
+  /**
+   * Returns the partitions that have to change, so that all replicas are on the remaining brokers.
+   *
+   * @param racks the racks of the remaining brokers, by id
+   * @param mayLoseReplicas selects the partitions that get fewer replicas if there are too few
+   *     brokers
+   */
+  public static List<PartitionReplicas> drained(
+      List<PartitionReplicas> partitions,
+      Map<Integer, String> racks,
+      Predicate<PartitionReplicas> mayLoseReplicas) {
+    List<PartitionReplicas> others = new ArrayList<>();
+    List<PartitionReplicas> moves = new ArrayList<>();
+    for (PartitionReplicas partition : partitions) {
+      if (partition.brokers().size() > racks.size() && mayLoseReplicas.test(partition)) {
+        Set<Integer> ordered = new LinkedHashSet<>(partition.brokers());
+        ordered.retainAll(racks.keySet());
+        ordered.addAll(racks.keySet());
+        moves.add(partition.on(List.copyOf(ordered)));
+      } else {
+        others.add(partition);
+      }
+    }
+    moves.addAll(within(others, racks));
+    return moves;
   }
 
   private List<PartitionReplicas> changedFrom(List<PartitionReplicas> before) {

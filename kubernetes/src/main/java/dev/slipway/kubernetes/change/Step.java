@@ -108,7 +108,11 @@ public record Step(Kind kind, String subject, List<Change> changes) {
     /** Repeats all these steps for the next stage of a change that takes several stages. */
     REPEAT("repeat the steps", "as above"),
     /** Deletes namespaces that were created for the cluster. */
-    VACATE("remove namespaces", "deletes all other objects in them too");
+    VACATE("remove namespaces", "deletes all other objects in them too"),
+    /** Applies the resources from which the Strimzi operator makes the nodes. */
+    OPERATOR("apply resources of the operator", "it restarts pods one at a time, if necessary"),
+    /** Applies the resources from which the Strimzi operator creates and changes topics. */
+    TOPICS("apply topics", "added partitions can't be removed again");
 
     private final String does;
     private final String risk;

@@ -1,7 +1,7 @@
 /** The ids, names and folders of nodes, with their defaults. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.embedded.*", "dev.slipway.kubernetes.*"})
+    consumers = {"dev.slipway.embedded.*", "dev.slipway.kubernetes.*", "dev.slipway.strimzi.*"})
 @NullMarked
 package dev.slipway.core.internal.layout;
 

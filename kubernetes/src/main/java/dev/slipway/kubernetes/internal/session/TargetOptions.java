@@ -67,4 +67,15 @@ public record TargetOptions(
   public TargetOptions by(RolloutOptions other) {
     return new TargetOptions(client, limit, patches, force, progress, platform, other);
   }
+
+  /** Returns the default options, without a listener for progress. */
+  public static TargetOptions of(KubernetesClient client, Duration limit) {
+    return of(client, limit, new NoProgress());
+  }
+
+  /** A progress listener that does nothing. All instances are equal, so that equal targets are. */
+  private record NoProgress() implements Consumer<Progress> {
+    @Override
+    public void accept(Progress progress) {}
+  }
 }

@@ -23,7 +23,6 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -260,29 +259,7 @@ public final class BrokerDecommission {
    */
   static List<PartitionReplicas> moves(
       List<PartitionReplicas> partitions, Map<Integer, String> stay, Set<String> added) {
-    List<PartitionReplicas> others = new ArrayList<>();
-    List<PartitionReplicas> moves = new ArrayList<>();
-    for (PartitionReplicas partition : partitions) {
-      if (partition.brokers().size() > stay.size() && mayLoseReplicas(partition, added)) {
-        moves.add(onAll(stay.keySet(), partition));
-      } else {
-        others.add(partition);
-      }
-    }
-    moves.addAll(ReplicaSpread.within(others, stay));
-    return moves;
-  }
-
-  /**
-   * Returns the partition with a replica on each of these brokers. Brokers that already have one
-   * come first.
-   */
-  private static PartitionReplicas onAll(Set<Integer> brokers, PartitionReplicas partition) {
-    Set<Integer> ordered = new LinkedHashSet<>(partition.brokers());
-    ordered.retainAll(brokers);
-    ordered.addAll(brokers);
-    return new PartitionReplicas(
-        partition.topic(), partition.partition(), List.copyOf(ordered), partition.bytes());
+    return ReplicaSpread.drained(partitions, stay, partition -> mayLoseReplicas(partition, added));
   }
 
   /**

@@ -1,4 +1,4 @@
-package dev.slipway.kubernetes;
+package dev.slipway.kubernetes.internal.testrun;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The namespaces of one test run, one for each cluster. They are marked with the run and its
  * process, so that a later run can find and remove the namespaces of crashed processes.
  */
-final class TestNamespaces {
+public final class TestNamespaces {
   /** The time since the last use after which a namespace counts as abandoned. */
   static final Duration OLD = Duration.ofHours(6);
 
@@ -80,7 +80,7 @@ final class TestNamespaces {
   }
 
   /** Checks whether the specification was returned by {@link #reused}. */
-  static boolean isReused(ClusterSpec spec) {
+  public static boolean isReused(ClusterSpec spec) {
     return REUSED.equals(spec.labels().get(RUN));
   }
 
@@ -121,7 +121,7 @@ final class TestNamespaces {
   }
 
   /** Removes the label of the test run, so that no later run removes the namespace. */
-  static void release(KubernetesClient client, String namespace) {
+  public static void release(KubernetesClient client, String namespace) {
     Namespace there = client.namespaces().withName(namespace).get();
     if (there != null && there.getMetadata().getLabels().containsKey(RUN)) {
       client
