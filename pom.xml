@@ -28,6 +28,7 @@
     <module>monitoring</module>
     <module>kubernetes</module>
     <module>k3s</module>
+    <module>strimzi</module>
     <module>verify</module>
     <module>tls</module>
     <module>page</module>
@@ -407,8 +408,8 @@
                   <!-- A misspelled tag would run no test, and the build would succeed. -->
                   <requireProperty>
                     <property>groups</property>
-                    <regex>(?=.*(none|any|thorough|cluster|mesh|docker))(none\(\)|any\(\)|thorough|cluster|mesh|beside-mesh|docker|part-[a-z]+|repeat|soak|[,|&amp;!() ])+</regex>
-                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, cluster, mesh and docker; repeat and soak may follow after a comma); see CONTRIBUTING.md</regexMessage>
+                    <regex>(?=.*(none|any|thorough|cluster|mesh|docker|strimzi))(none\(\)|any\(\)|thorough|cluster|mesh|beside-mesh|docker|strimzi|part-[a-z]+|repeat|soak|[,|&amp;!() ])+</regex>
+                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, cluster, mesh, docker and strimzi; repeat and soak may follow after a comma); see CONTRIBUTING.md</regexMessage>
                   </requireProperty>
                   <dependencyConvergence/>
                   <banDuplicatePomDependencyVersions/>

@@ -63,6 +63,11 @@
       </dependency>
       <dependency>
         <groupId>dev.slipway</groupId>
+        <artifactId>slipway-strimzi</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
         <artifactId>slipway-verify</artifactId>
         <version>${project.version}</version>
       </dependency>

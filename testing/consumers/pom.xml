@@ -63,6 +63,11 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
+      <artifactId>slipway-strimzi</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
       <artifactId>slipway-kafka-server-4.3</artifactId>
       <scope>test</scope>
     </dependency>

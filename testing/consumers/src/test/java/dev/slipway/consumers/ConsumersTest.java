@@ -30,7 +30,8 @@ class ConsumersTest {
         "kubernetes",
         "mesh-istio",
         "monitoring",
-        "no-clients"
+        "no-clients",
+        "strimzi"
       })
   void runsWithClassPathOf(ConsumerProject project) throws Exception {
     project.test();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 public final class TargetSelector {
   public static final String SETTING = ConfigurationProperty.TARGET.name();
 
-  private static final List<String> PUBLISHED = List.of("embedded", "k3s", "kubernetes");
+  private static final List<String> PUBLISHED = List.of("embedded", "k3s", "kubernetes", "strimzi");
 
   private TargetSelector() {}
 

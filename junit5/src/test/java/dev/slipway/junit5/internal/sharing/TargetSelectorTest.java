@@ -48,7 +48,8 @@ class TargetSelectorTest {
 
     assertThatThrownBy(() -> TargetSelector.provider("moon", List.of(one)))
         .isInstanceOf(ExtensionConfigurationException.class)
-        .hasMessage("slipway.target: moon (expected: one of [embedded, k3s, kubernetes, watched])");
+        .hasMessage(
+            "slipway.target: moon (expected: one of [embedded, k3s, kubernetes, strimzi, watched])");
     assertThatThrownBy(() -> TargetSelector.provider("watched", List.of(one, one)))
         .isInstanceOf(ExtensionConfigurationException.class)
         .hasMessageEndingWith("(expected: by one)");

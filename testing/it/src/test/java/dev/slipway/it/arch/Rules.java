@@ -56,6 +56,7 @@ final class Rules {
               Map.entry("kubernetes", List.of("core")),
               Map.entry("monitoring", List.of("core", "kubernetes")),
               Map.entry("k3s", List.of("core", "kubernetes")),
+              Map.entry("strimzi", List.of("core", "exposure", "kubernetes", "verify")),
               Map.entry("junit5", List.of("core", "dsl", "verify"))));
 
   private static final DescribedPredicate<JavaClass> PURE =

@@ -1,0 +1,205 @@
+package dev.slipway.strimzi;
+
+import static dev.slipway.strimzi.Json.object;
+import static dev.slipway.strimzi.Json.when;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.model.AntiAffinity;
+import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.PlacementSpec;
+import dev.slipway.core.model.ResourcesSpec;
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.spi.VariableExpansion;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Renders what a node pool and {@code spec.zookeeper} have in common. */
+record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
+  /**
+   * The annotation of the {@code Kafka} resource and of claims with what can't change for their
+   * data.
+   */
+  static final String TOPOLOGY = "slipway.dev/topology";
+
+  static final String HOSTNAME = "kubernetes.io/hostname";
+
+  /** Describes the quorum and the first id of the brokers. Strimzi can change neither. */
+  static String topology(ClusterPlan plan) {
+    String quorum =
+        plan.voters().isEmpty()
+            ? "zookeeper"
+            : (plan.controllers().isEmpty() ? "combined" : "dedicated")
+                + " controllers "
+                + plan.voters().stream().map(VoterPlan::id).toList();
+    return quorum + ", brokers from " + plan.brokers().get(0).id();
+  }
+
+  ObjectNode render() {
+    NodeSpec nodes = workload.asked();
+    ResourcesSpec resources = nodes.resources();
+    Optional<String> heap =
+        resources
+            .heap()
+            .map(
+                size ->
+                    size.bytes() % (1 << 20) == 0
+                        ? (size.bytes() >> 20) + "m"
+                        : Long.toString(size.bytes()));
+    return object(
+        "replicas", workload.replicas(),
+        "storage", storage(),
+        "resources",
+            object(
+                "requests",
+                object("memory", resources.memory(), "cpu", resources.cpu()),
+                "limits",
+                object("memory", resources.memory())),
+        "jvmOptions", object("-Xms", heap, "-Xmx", heap),
+        "template",
+            object(
+                "pod",
+                pod(nodes),
+                workload.role() == NodeRole.ZOOKEEPER ? "zookeeperContainer" : "kafkaContainer",
+                object(
+                    "env",
+                    nodes.pod().environment().entrySet().stream()
+                        .map(
+                            variable ->
+                                object(
+                                    "name",
+                                    variable.getKey(),
+                                    "value",
+                                    VariableExpansion.escape(variable.getValue())))
+                        .toList()),
+                "persistentVolumeClaim",
+                when(
+                    nodes.storage() instanceof StorageSpec.Persistent,
+                    object(
+                        "metadata",
+                        object(
+                            "annotations",
+                            object(
+                                TOPOLOGY, topology(plan), Labels.CLUSTER_ID, plan.clusterId()))))));
+  }
+
+  /** Renders the storage. That of a pool is a list, since only a list can get further volumes. */
+  private ObjectNode storage() {
+    if (!(workload.asked().storage() instanceof StorageSpec.Persistent volume)) {
+      return object("type", "ephemeral");
+    }
+    ObjectNode claim =
+        object(
+            "type",
+            "persistent-claim",
+            "size",
+            volume.size(),
+            "class",
+            volume.storageClass(),
+            "deleteClaim",
+            false);
+    return workload.role() == NodeRole.ZOOKEEPER
+        ? claim
+        : object("type", "jbod", "volumes", List.of(claim.put("id", 0)));
+  }
+
+  private ObjectNode pod(NodeSpec nodes) {
+    Map<String, String> annotations = new TreeMap<>(plan.spec().annotations());
+    annotations.putAll(nodes.pod().annotations());
+    PlacementSpec placement = nodes.placement();
+    ObjectNode pods = object("matchLabels", Names.of(plan.spec()).selector(workload.role()));
+    return object(
+        "metadata", object("labels", nodes.pod().labels(), "annotations", annotations),
+        "imagePullSecrets", pullSecrets(nodes),
+        "securityContext",
+            when(
+                nodes.layout().userId().isPresent(),
+                object(
+                    "runAsUser",
+                    workload.uid(),
+                    "runAsGroup",
+                    workload.uid(),
+                    "fsGroup",
+                    workload.uid())),
+        "affinity",
+            object(
+                "nodeAffinity",
+                nodeAffinity(placement.nodeSelector()),
+                "podAntiAffinity",
+                antiAffinity(placement.antiAffinity(), pods)),
+        "tolerations",
+            placement.tolerations().stream()
+                .map(
+                    toleration ->
+                        object(
+                            "key",
+                            toleration.key(),
+                            "operator",
+                            toleration.value().isPresent() ? "Equal" : "Exists",
+                            "value",
+                            toleration.value(),
+                            "effect",
+                            toleration.effect()))
+                .toList(),
+        "topologySpreadConstraints",
+            placement.spread().stream()
+                .map(
+                    spread ->
+                        object(
+                            "maxSkew",
+                            1,
+                            "topologyKey",
+                            spread.topologyKey(),
+                            "whenUnsatisfiable",
+                            "DoNotSchedule",
+                            "labelSelector",
+                            pods,
+                            "minDomains",
+                            when(spread.minDomains() > 1, spread.minDomains())))
+                .toList());
+  }
+
+  static List<ObjectNode> pullSecrets(NodeSpec nodes) {
+    return nodes.pod().imagePullSecrets().stream().map(name -> object("name", name)).toList();
+  }
+
+  /** Renders a node selector, for which Strimzi's template has no field. */
+  private static Optional<Object> nodeAffinity(Map<String, String> labels) {
+    List<ObjectNode> expressions =
+        new TreeMap<>(labels)
+            .entrySet().stream()
+                .map(
+                    label ->
+                        object(
+                            "key",
+                            label.getKey(),
+                            "operator",
+                            "In",
+                            "values",
+                            List.of(label.getValue())))
+                .toList();
+    return when(
+        !labels.isEmpty(),
+        object(
+            "requiredDuringSchedulingIgnoredDuringExecution",
+            object("nodeSelectorTerms", List.of(object("matchExpressions", expressions)))));
+  }
+
+  private static ObjectNode antiAffinity(AntiAffinity antiAffinity, ObjectNode pods) {
+    ObjectNode term = object("labelSelector", pods, "topologyKey", HOSTNAME);
+    return switch (antiAffinity) {
+      case NONE -> object();
+      case PREFERRED ->
+          object(
+              "preferredDuringSchedulingIgnoredDuringExecution",
+              List.of(object("weight", 100, "podAffinityTerm", term)));
+      case REQUIRED -> object("requiredDuringSchedulingIgnoredDuringExecution", List.of(term));
+    };
+  }
+}

@@ -1,0 +1,310 @@
+package dev.slipway.strimzi;
+
+import dev.slipway.core.backup.BackupProvider;
+import dev.slipway.core.backup.Restore;
+import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.target.ClusterPage;
+import dev.slipway.core.target.Deployment;
+import dev.slipway.core.target.LazyPage;
+import dev.slipway.kubernetes.advice.Diagnosis;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A cluster that runs under the Strimzi operator. Closing it leaves the cluster as it is. The
+ * operator restarts nodes and renews certificates, so {@link #nodes()} is empty.
+ */
+public final class StrimziDeployment implements Deployment {
+  private static final Duration VERIFY_LIMIT = Duration.ofSeconds(30);
+
+  private final TargetContext target;
+  private final ClusterPlan plan;
+  private final StrimziAccess access;
+  private final LazyPage page = new LazyPage();
+  private volatile Optional<VerificationReport> lastVerification = Optional.empty();
+
+  StrimziDeployment(TargetContext target, ClusterPlan plan) {
+    this.target = target;
+    this.plan = plan;
+    this.access = new StrimziAccess(target.client(), plan);
+    // Other programs connect to these ports without using this library.
+    plan.listeners().stream().filter(ListenerPlan::forwarded).forEach(access::addresses);
+  }
+
+  /** {@inheritDoc} Its specification has the version of Kafka that the operator has chosen. */
+  @Override
+  public ClusterPlan plan() {
+    return plan;
+  }
+
+  /**
+   * Returns the addresses of the brokers at the first listener that is reachable from outside the
+   * Kubernetes cluster. If there is none, ports of this machine are forwarded to the brokers for as
+   * long as this deployment is open.
+   */
+  @Override
+  public String bootstrapServers() {
+    return joined(access.addresses(bootstrapListener()));
+  }
+
+  /**
+   * {@inheritDoc} Those of CLIENT and INTERNAL can be reached from inside the Kubernetes cluster
+   * only.
+   */
+  @Override
+  public String bootstrapServers(String listener) {
+    ListenerPlan requested = plan.listener(listener);
+    return requested.opensOutside() || requested.forwarded()
+        ? joined(access.addresses(requested))
+        : joined(
+            plan.brokers().stream()
+                .map(broker -> broker.listener(requested.kafkaName()).advertised())
+                .toList());
+  }
+
+  private static String joined(List<?> addresses) {
+    return addresses.stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  @Override
+  public ListenerPlan bootstrapListener() {
+    return ClientLogin.ofAdmin(plan, preferredListeners()).listener();
+  }
+
+  private List<ListenerPlan> preferredListeners() {
+    return plan.listeners().stream()
+        .sorted(
+            Comparator.comparing(ListenerPlan::opensOutside)
+                .thenComparing(ListenerPlan::forwarded)
+                .reversed())
+        .toList();
+  }
+
+  @Override
+  public Map<String, Object> clientSettings() {
+    return fromHere(MutualTls.ADMIN, bootstrapListener());
+  }
+
+  @Override
+  public Map<String, Object> clientSettings(String listener) {
+    return ClientLogin.isUser(plan, listener)
+        ? clientSettingsAs(listener)
+        : at(MutualTls.ADMIN, plan.listener(listener));
+  }
+
+  /**
+   * {@inheritDoc} The settings contain the credentials from the Secret of the {@code KafkaUser}.
+   */
+  @Override
+  public Map<String, Object> clientSettingsAs(String user) {
+    return fromHere(user, listenerOf(user, preferredListeners()));
+  }
+
+  @Override
+  public Map<String, Object> clientSettingsAs(String user, String listener) {
+    return at(user, listenerOf(user, List.of(plan.listener(listener))));
+  }
+
+  private ListenerPlan listenerOf(String user, List<ListenerPlan> preferred) {
+    UserPlan planned = SecurityPlan.user(plan, user);
+    Predicate<ListenerPlan> identifies = listener -> SecurityChecks.identifies(listener, planned);
+    return preferred.stream()
+        .filter(identifies)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "listener: "
+                        + preferred.get(0).name()
+                        + " (expected: one that accepts the credentials of "
+                        + user
+                        + ": "
+                        + plan.listeners().stream()
+                            .filter(identifies)
+                            .map(ListenerPlan::name)
+                            .toList()
+                        + ")"));
+  }
+
+  private Map<String, Object> fromHere(String user, ListenerPlan listener) {
+    return settings(user, listener, !listener.opensOutside(), joined(access.addresses(listener)));
+  }
+
+  private Map<String, Object> at(String user, ListenerPlan listener) {
+    return settings(user, listener, listener.forwarded(), bootstrapServers(listener.name()));
+  }
+
+  private Map<String, Object> settings(
+      String user, ListenerPlan listener, boolean isForwarded, String addresses) {
+    Map<String, Object> settings =
+        new TreeMap<>(
+            new StrimziCredentials(target.client(), plan)
+                .as(user, listener, isForwarded)
+                .clientSettings());
+    settings.put("bootstrap.servers", addresses);
+    return settings;
+  }
+
+  /**
+   * Refuses the call, since the operator renews certificates.
+   *
+   * @throws IllegalStateException always
+   */
+  @Override
+  public Map<String, BigInteger> renewCertificates() {
+    throw new IllegalStateException(
+        "cluster "
+            + plan.name()
+            + ": the operator renews its certificates (expected: a cluster of another target)\n"
+            + "  fix: to renew them now, set the annotation strimzi.io/force-renew=true on the Secret of the CA's certificate");
+  }
+
+  /**
+   * Refuses the call, since Strimzi's ZooKeeper admits only the brokers and the operator.
+   *
+   * @throws IllegalStateException always
+   */
+  @Override
+  public String zookeeperConnect() {
+    throw new IllegalStateException(
+        "cluster "
+            + plan.name()
+            + ": no ZooKeeper that admits clients (expected: a cluster of another target)");
+  }
+
+  /**
+   * {@inheritDoc} The status of the {@code Kafka} resource is checked too. Whether listeners refuse
+   * clients without credentials isn't.
+   */
+  @Override
+  @CheckReturnValue
+  public VerificationReport verify() {
+    return verify(VERIFY_LIMIT);
+  }
+
+  @Override
+  @CheckReturnValue
+  public VerificationReport verify(Duration limit) {
+    VerificationReport report =
+        new Verification(target, plan, access).run(TimeLimit.positive("verification limit", limit));
+    lastVerification = Optional.of(report);
+    return report;
+  }
+
+  /**
+   * Returns the reasons why pods aren't ready, from their status, Events and logs. Nothing is
+   * changed.
+   */
+  @CheckReturnValue
+  public Diagnosis diagnose() {
+    return new StatusReader(target, plan).diagnose();
+  }
+
+  @Override
+  public ClusterPage page() {
+    return page.get(this, () -> new StatusReader(target, plan).read(lastVerification));
+  }
+
+  /**
+   * {@inheritDoc} A secured cluster gets no ACLs and quotas from the backup, since the operator
+   * would delete them.
+   */
+  @Override
+  @CheckReturnValue
+  public Restore restore() {
+    ClusterSpec.Builder spec = plan.spec().toBuilder();
+    plan.spec()
+        .security()
+        .ifPresent(security -> spec.security(security.toBuilder().deleteOtherUsers(true).build()));
+    return BackupProvider.load()
+        .restore(
+            new ClusterPlan(
+                spec.build(),
+                plan.target(),
+                plan.workloads(),
+                plan.quorum(),
+                plan.brokers(),
+                plan.listeners(),
+                plan.entrances(),
+                plan.topics(),
+                plan.traffic(),
+                plan.monitoring(),
+                plan.mesh(),
+                plan.notes(),
+                plan.warnings()),
+            clientSettings());
+  }
+
+  /**
+   * {@inheritDoc} Returns when the pods are gone. The next deployment of the specification has the
+   * old records, but new certificates and passwords.
+   *
+   * @throws ApplyException if another deployment is changing the cluster, or a permission is
+   *     missing
+   * @throws NotReadyException if pods still exist after the time limit of the target
+   */
+  @Override
+  public void delete() {
+    close();
+    new Deletion(target, plan, false).run();
+  }
+
+  /**
+   * {@inheritDoc} The namespace is deleted too, if it was created for the cluster and has no other.
+   *
+   * @throws ApplyException if another deployment is changing the cluster, or a permission is
+   *     missing
+   * @throws NotReadyException if pods still exist after the time limit of the target
+   */
+  @Override
+  public void deleteWithVolumes() {
+    close();
+    new Deletion(target, plan, true).run();
+  }
+
+  @Override
+  public boolean isReused() {
+    return TestNamespaces.isReused(plan.spec());
+  }
+
+  /** {@inheritDoc} The whole cluster stays, and no later test run removes it. */
+  @Override
+  public String closeAndKeep() {
+    close();
+    String namespace = plan.spec().namespaces().kafka();
+    TestNamespaces.release(target.client(), namespace);
+    return "cluster '" + plan.name() + "' in namespace " + namespace;
+  }
+
+  /** Closes the forwarded ports. The cluster stays; {@link #delete()} removes it. */
+  @Override
+  public void close() {
+    page.close();
+    access.close();
+  }
+
+  @Override
+  public String toString() {
+    return "StrimziDeployment{" + plan + "}";
+  }
+}

@@ -1,0 +1,37 @@
+package dev.slipway.strimzi;
+
+import dev.slipway.core.model.ClusterSpec;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A specification that was read from Strimzi's resources, with what it doesn't express. */
+public final class StrimziDescription {
+  private final ClusterSpec spec;
+  private final List<String> omissions;
+
+  StrimziDescription(ClusterSpec spec, List<String> omissions) {
+    this.spec = spec;
+    this.omissions = List.copyOf(omissions);
+  }
+
+  /** Returns the specification. {@code Twin.of(...)} reduces it for a test. */
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  /** Returns a line for each field or resource that the specification lacks, with its place. */
+  public List<String> omissions() {
+    return omissions;
+  }
+
+  @Override
+  public String toString() {
+    return "%s: %s brokers, %s topics, %s users"
+            .formatted(
+                spec.name(),
+                spec.kafka().brokers(),
+                spec.kafka().topics().size(),
+                spec.security().map(security -> security.users().size()).orElse(0))
+        + omissions.stream().map(omission -> "\n  - " + omission).collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,205 @@
+package dev.slipway.strimzi;
+
+import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.target.Target;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Progress;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.session.TargetOptions;
+import dev.slipway.kubernetes.manifest.Manifests;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Launches clusters as resources of the Strimzi operator, which must be installed. Strimzi 1.x and
+ * 0.45 are supported; the custom resource definitions of the Kubernetes cluster decide.
+ *
+ * <p>A target is an immutable value; each option returns another target. The caller owns the
+ * client.
+ *
+ * @see <a href="https://strimzi.io/documentation/">Strimzi: documentation</a>
+ */
+public final class StrimziTarget implements Target<StrimziDeployment> {
+  private static final Duration READY_LIMIT = Duration.ofMinutes(20);
+
+  private final TargetOptions options;
+
+  private StrimziTarget(TargetOptions options) {
+    this.options = options;
+  }
+
+  /** Creates a target for the Kubernetes cluster that the client is connected to. */
+  public static StrimziTarget of(KubernetesClient client) {
+    return new StrimziTarget(TargetOptions.of(client, READY_LIMIT));
+  }
+
+  /**
+   * Sets how long a deployment or deletion may take. It has to cover the restart of all nodes. If
+   * unspecified, 20 minutes: after a failure, the operator needs up to seven to begin a correction.
+   *
+   * @throws IllegalArgumentException if the limit is not positive
+   */
+  @CheckReturnValue
+  public StrimziTarget readyWithin(Duration limit) {
+    return new StrimziTarget(options.within(TimeLimit.positive("limit", limit)));
+  }
+
+  /** Sets a listener for the progress of deployments. If unspecified, progress is only logged. */
+  @CheckReturnValue
+  public StrimziTarget progress(Consumer<? super Progress> listener) {
+    return new StrimziTarget(options.reportingTo(listener));
+  }
+
+  /**
+   * Takes over fields that another field manager owns, such as {@code kubectl scale}. If
+   * unspecified, the deployment fails before it changes anything, and names the field.
+   */
+  @CheckReturnValue
+  public StrimziTarget forceConflicts() {
+    return new StrimziTarget(options.forcing());
+  }
+
+  @Override
+  public String name() {
+    return StrimziPlanner.TARGET;
+  }
+
+  /**
+   * Applies the resources of a cluster, and returns when the operator has finished with all nodes,
+   * topics and users. Before brokers are removed, their partitions are moved to the others. A topic
+   * that is no longer specified stays in Kafka. After an interruption, a second call continues.
+   *
+   * <p>With {@link KafkaSpec#DEFAULT_VERSION}, the operator chooses the version of Kafka.
+   *
+   * @throws InvalidPlanException if Strimzi can't run the specification, or would ignore a part of
+   *     it; nothing was changed
+   * @throws ApplyException if no operator runs, an object belongs to others, or the operator can't
+   *     make the change, all before anything was changed; or if the operator refuses a resource
+   * @throws NotReadyException if a pod can't start, or the time is over; the resources stay
+   */
+  @Override
+  public StrimziDeployment deploy(ClusterSpec spec) {
+    TargetContext target = TargetContext.of(options);
+    try (Deployer deployer = new Deployer(target, spec)) {
+      ClusterPlan plan = deployer.deploy();
+      new ExternalAddresses(options.client(), plan).requireDistinct();
+      return new StrimziDeployment(target, plan);
+    }
+  }
+
+  /**
+   * Returns the changes that {@link #deploy} would make to resources, with the fields that differ.
+   * Nothing is changed.
+   *
+   * @throws InvalidPlanException if Strimzi can't run the specification
+   * @throws ApplyException if {@link #deploy} would refuse the change before it begins
+   */
+  @CheckReturnValue
+  public Changes diff(ClusterSpec spec) {
+    try (Deployer deployer = new Deployer(TargetContext.of(options), spec)) {
+      return deployer.diff();
+    }
+  }
+
+  /**
+   * Returns the resources for the installed operator, like {@link StrimziResources#manifests}.
+   *
+   * @throws InvalidPlanException if Strimzi can't run the specification
+   * @throws ApplyException if Strimzi isn't installed
+   */
+  @CheckReturnValue
+  public Manifests manifests(ClusterSpec spec) {
+    return StrimziResources.manifests(
+        spec, ResourceClient.of(options.client(), Names.of(spec)).api());
+  }
+
+  /**
+   * Connects to a cluster that this target has deployed, also if that deployment has failed.
+   *
+   * @throws ApplyException if there is no such cluster
+   */
+  public StrimziDeployment attach(String name, String namespace) {
+    TargetContext target = TargetContext.of(options);
+    ResourceClient client = ResourceClient.of(options.client(), new Names(name, namespace));
+    ClusterSpec spec =
+        StoredSpec.read(client, target.providers().json())
+            .orElseThrow(
+                () ->
+                    missing(
+                        client.names(),
+                        "the Secret "
+                            + client.names().state()
+                            + ", which every deployed cluster has); read(...) describes the clusters of others"));
+    Optional<Resource> kafka = client.get(Kind.KAFKA, name);
+    return new StrimziDeployment(
+        target,
+        StrimziPlanner.plan(
+            spec,
+            client.api(),
+            kafka.flatMap(found -> found.text("/status/kafkaVersion")),
+            kafka.flatMap(found -> found.text("/status/clusterId"))));
+  }
+
+  /** Connects to a cluster whose namespace has the same name as the cluster. */
+  public StrimziDeployment attach(String name) {
+    return attach(name, name);
+  }
+
+  /**
+   * Reads the resources of any cluster under Strimzi into a specification. It needs {@code get} of
+   * the {@code Kafka} resource and {@code list} of pools, topics and users, and changes nothing.
+   *
+   * @throws ApplyException if there is no such cluster
+   * @throws IllegalArgumentException if the resources describe no cluster, such as one without
+   *     brokers
+   */
+  @CheckReturnValue
+  public StrimziDescription read(String name, String namespace) {
+    ResourceClient client = ResourceClient.of(options.client(), new Names(name, namespace));
+    Resource kafka =
+        client
+            .get(Kind.KAFKA, name)
+            .orElseThrow(() -> missing(client.names(), "a Kafka resource of this name)"));
+    Stream<Resource> others =
+        Stream.of(Kind.POOL, Kind.TOPIC, Kind.USER)
+            .flatMap(kind -> client.list(kind).stream())
+            .filter(resource -> resource.belongsTo(name));
+    return ResourceReader.read(Stream.concat(Stream.of(kafka), others), name);
+  }
+
+  private static ApplyException missing(Names names, String expectation) {
+    return new ApplyException(
+        FailureCode.NOT_FOUND,
+        names.context() + "not in namespace " + names.namespace() + " (expected: " + expectation);
+  }
+
+  /** Returns the URL of the API server, the namespace and the name. */
+  @Override
+  public Optional<String> place(ClusterSpec spec) {
+    return Optional.of(
+        options.client().getMasterUrl() + " " + spec.namespaces().kafka() + "/" + spec.name());
+  }
+
+  /** Checks whether the other target has the same client and equal options. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof StrimziTarget target && options.equals(target.options);
+  }
+
+  @Override
+  public int hashCode() {
+    return options.hashCode();
+  }
+}

@@ -1,0 +1,187 @@
+package dev.slipway.strimzi;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.ProblemCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ManifestsTest {
+  private static final Path GOLDEN = Path.of("src/test/resources/golden");
+
+  private static void matches(String file, String text) throws IOException {
+    if (System.getProperty("golden.update") != null) {
+      Files.writeString(Files.createDirectories(GOLDEN).resolve(file), text);
+    }
+    assertThat(text)
+        .as("%s; if the change is intended, use -Dgolden.update", file)
+        .isEqualTo(Files.readString(GOLDEN.resolve(file)));
+  }
+
+  /**
+   * Returns the resources without the rules for metrics, which are those of the monitoring module.
+   */
+  private static String yaml(ClusterSpec spec, StrimziApi api) {
+    return Stream.of(StrimziResources.manifests(spec, api).toYaml().split("(?m)^(?=---$)", -1))
+        .filter(document -> !document.contains("kind: \"ConfigMap\""))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void rendersKraft() throws IOException {
+    matches("kraft.yaml", yaml(Specs.withKraft(), StrimziApi.V1));
+  }
+
+  @Test
+  void rendersZooKeeper() throws IOException {
+    matches("zookeeper.yaml", yaml(Specs.withZooKeeper(), StrimziApi.V1BETA2));
+  }
+
+  @Test
+  void namesAllRefusalsAtOnce() throws IOException {
+    InvalidPlanException refusal =
+        assertThrows(
+            InvalidPlanException.class,
+            () -> StrimziResources.manifests(Specs.refused(), StrimziApi.V1));
+
+    matches(
+        "refusals.txt",
+        refusal.problems().stream()
+            .filter(problem -> problem.code() == ProblemCode.TARGET_CANNOT)
+            .map(problem -> problem + "\n")
+            .collect(Collectors.joining()));
+    assertThat(refusal.getMessage()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void plansNamesOfOperator() {
+    ClusterPlan plan =
+        StrimziPlanner.plan(Specs.withKraft(), StrimziApi.V1, Optional.empty(), Optional.empty());
+
+    assertThat(plan.broker(101).name()).isEqualTo("orders-orders-broker-101");
+    assertThat(plan.describe())
+        .contains(
+            "orders-orders-controller-52",
+            "orders-orders-broker-100.orders-kafka-brokers.platform.svc:9192",
+            "can't verify host names")
+        .doesNotContain("192.0.2.1:");
+    assertThat(plan.toSvg()).contains("<svg");
+  }
+
+  @Test
+  void leavesDefaultVersionToOperator() {
+    ClusterSpec spec = cluster("orders").kraft(3).kafka(3).expose(nodePortPerBroker()).build();
+
+    assertThat(yaml(spec, StrimziApi.V1))
+        .doesNotContain("version:", "192.0.2.1")
+        .contains("share.coordinator.state.topic.min.isr");
+    assertThat(
+            StrimziPlanner.plan(spec, StrimziApi.V1, Optional.of("4.2.0"), Optional.empty())
+                .spec()
+                .kafka()
+                .version())
+        .isEqualTo("4.2.0");
+    assertThatThrownBy(
+            () ->
+                yaml(
+                    cluster().kraft().kafka(kafka -> kafka.brokers(1).version("3.8.1")).build(),
+                    StrimziApi.V1))
+        .hasMessageContaining("kafka.version: 3.8.1 (expected: 4.0 or later");
+  }
+
+  @Test
+  void acceptsSettingsThatOnlyNewerOperatorKeeps() {
+    ClusterSpec spec =
+        cluster()
+            .kraft()
+            .kafka(kafka -> kafka.brokers(1).setting("broker.session.timeout.ms", "4000"))
+            .build();
+
+    assertThat(yaml(spec, StrimziApi.V1)).contains("broker.session.timeout.ms: \"4000\"");
+    assertThatThrownBy(() -> yaml(spec, StrimziApi.V1BETA2))
+        .hasMessageContaining("Strimzi ignores this setting");
+  }
+
+  @Test
+  void refusesUserWithTwoAuthentications() {
+    ClusterSpec spec =
+        cluster()
+            .kraft()
+            .kafka(1)
+            .expose(nodePortPerBroker())
+            .secured(
+                security ->
+                    security
+                        .listener("external", Authentication.SCRAM_SHA_512)
+                        .user("app", user -> user.produce("orders")))
+            .build();
+
+    assertThatThrownBy(() -> yaml(spec, StrimziApi.V1))
+        .hasMessageContaining(
+            "security.users[app].authentication: both MUTUAL_TLS and SCRAM_SHA_512");
+  }
+
+  @Test
+  void refusesUserThatWouldBeAnonymousAdmin() {
+    ClusterSpec spec =
+        cluster()
+            .kraft()
+            .kafka(1)
+            .secured(
+                security ->
+                    security
+                        .listener("client", Authentication.NONE)
+                        .user(
+                            "everybody",
+                            user -> user.authentication(Authentication.NONE).admin(true))
+                        .user("app", user -> user.produce("orders")))
+            .build();
+
+    assertThatThrownBy(() -> yaml(spec, StrimziApi.V1))
+        .hasMessageContaining("security.users[app].authentication")
+        .hasMessageContaining("no optional certificates");
+  }
+
+  @Test
+  void refusesNameThatIsTooLongForPods() {
+    assertThatThrownBy(() -> yaml(cluster("a".repeat(24)).kraft(1).kafka(1).build(), StrimziApi.V1))
+        .hasMessageContaining("remove 2 characters");
+    assertThat(yaml(cluster("a".repeat(22)).kraft(1).kafka(1).build(), StrimziApi.V1))
+        .contains("KafkaNodePool");
+  }
+
+  @Test
+  void givesEachTopicItsOwnValidName() {
+    Names names = new Names("orders", "orders");
+
+    assertThat(
+            Stream.of(
+                    "a.b",
+                    "a_b",
+                    "a-b",
+                    "A.b",
+                    ".a",
+                    "a.",
+                    "a..b",
+                    "_",
+                    "x".repeat(249),
+                    "x".repeat(248))
+                .map(names::topic))
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.length() <= 253 && UserPlan.objectName(name).equals(name));
+  }
+}

@@ -1,0 +1,320 @@
+package dev.slipway.strimzi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.AclSpec;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.target.Deployment;
+import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.verify.existing.Twin;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ResourceReaderTest {
+  private static final String POOL =
+      """
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata:
+        name: all
+        labels: &cluster
+          strimzi.io/cluster: shop
+      spec:
+        replicas: 3
+        roles: [controller, broker]
+        storage: {type: persistent-claim, size: 20Gi}
+      """;
+  private static final String KAFKA =
+      """
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata:
+        name: shop
+      spec:
+        kafka:
+          version: 4.2.0
+          listeners:
+            - {name: client, port: 9092, type: internal, tls: true, authentication: {type: scram-sha-512}}
+          authorization:
+            type: simple
+          config:
+            log.retention.ms: 7200000 # two hours
+            broker.rack: a
+          rack:
+            topologyKey: topology.kubernetes.io/zone
+        cruiseControl: {}
+        entityOperator:
+          topicOperator: {}
+      """;
+  private static final String ENTITIES =
+      """
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaTopic
+      metadata:
+        name: audit-log
+        labels: {strimzi.io/cluster: shop}
+      spec: {topicName: Audit_Log, partitions: 4, replicas: 3, config: {cleanup.policy: compact}}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaUser
+      metadata:
+        name: checkout
+        labels: {strimzi.io/cluster: shop}
+      spec:
+        authentication: {type: scram-sha-512}
+        authorization:
+          type: simple
+          acls:
+            - resource: &orders {type: topic, name: orders-, patternType: prefix}
+              operations: [Read, DescribeConfigs]
+            - resource: {<<: *orders, name: orders-secret}
+              type: deny
+              operations: [All]
+      """;
+  private static final String ALL = POOL + "---\n" + KAFKA + "---\n" + ENTITIES;
+
+  @Test
+  void readsClusterWithOmissions() {
+    StrimziDescription read = StrimziResources.parse(ALL);
+
+    ClusterSpec spec = read.spec();
+    assertThat(spec.quorum()).isEqualTo(new CombinedKraft());
+    assertThat(spec.kafka().brokers()).isEqualTo(3);
+    assertThat(spec.kafka().storage()).isEqualTo(StorageSpec.persistent("20Gi"));
+    assertThat(spec.kafka().settings())
+        .isEqualTo(
+            Map.of(
+                "log.retention.ms",
+                "7200000",
+                "default.replication.factor",
+                "1",
+                "min.insync.replicas",
+                "1"));
+    assertThat(spec.kafka().topics())
+        .containsExactly(
+            TopicSpec.builder()
+                .name("Audit_Log")
+                .partitions(4)
+                .replicas(3)
+                .setting("cleanup.policy", "compact")
+                .build());
+    assertThat(spec.security().orElseThrow().users())
+        .containsExactly(
+            UserSpec.builder()
+                .name("checkout")
+                .authentication(Authentication.SCRAM_SHA_512)
+                .acl(
+                    acl ->
+                        acl.topic("orders-*")
+                            .allow(AclSpec.Operation.READ, AclSpec.Operation.DESCRIBE_CONFIGS))
+                .acl(acl -> acl.topic("orders-secret*").deny(AclSpec.Operation.ALL))
+                .build());
+    assertThat(read.omissions())
+        .containsExactly(
+            "Kafka shop, spec.kafka.config.broker.rack (line 25): the operator ignores this setting",
+            "Kafka shop, spec.cruiseControl (line 28): the specification can't express it",
+            "Kafka shop, spec.kafka.rack (line 26): the specification can't express it");
+  }
+
+  @Test
+  void rendersWhatItHasRead() {
+    Map.of(StrimziApi.V1, Specs.withKraft(), StrimziApi.V1BETA2, Specs.withZooKeeper())
+        .forEach(
+            (api, spec) -> {
+              String yaml = StrimziResources.manifests(spec, api).toYaml();
+
+              StrimziDescription read = StrimziResources.parse(yaml);
+
+              assertThat(read.omissions()).isEmpty();
+              ClusterSpec.Builder again = read.spec().toBuilder().namespaces(spec.namespaces());
+              spec.annotations().forEach(again::annotation);
+              assertThat(StrimziResources.manifests(again.build(), api).toYaml()).isEqualTo(yaml);
+            });
+  }
+
+  @Test
+  void readsFilesAsPeopleSaveThem(@TempDir Path folder) throws IOException {
+    ClusterSpec expected = StrimziResources.parse(ALL).spec();
+    String list =
+        "apiVersion: v1\nkind: List\nitems:\n"
+            + Stream.of(ALL.split("---\n", -1))
+                .map(resource -> "- " + resource.indent(2).substring(2))
+                .collect(Collectors.joining());
+    String windows =
+        "\uFEFF# Cluster für den Shop\r\n---\r\n"
+            + ALL.replace("\n", "\r\n")
+            + "---\r\n# nothing\r\n";
+    Path file = folder.resolve("kafka.yaml");
+
+    assertThat(StrimziResources.parse(list).spec()).isEqualTo(expected);
+    assertThat(StrimziResources.read(Files.writeString(file, windows)).spec()).isEqualTo(expected);
+    assertThat(
+            StrimziResources.read(Files.writeString(file, windows, StandardCharsets.UTF_16LE))
+                .spec())
+        .isEqualTo(expected);
+    Files.writeString(file, KAFKA + "---\n" + POOL);
+    Files.writeString(Files.createDirectory(folder.resolve("topics")).resolve("all.YML"), ENTITIES);
+    Files.writeString(folder.resolve("kustomization.yaml"), "resources:\n- kafka.yaml\n");
+    Files.writeString(folder.resolve("README.md"), "{{");
+    assertThat(StrimziResources.read(folder).spec()).isEqualTo(expected);
+  }
+
+  static Stream<Arguments> mistakes() {
+    return Stream.of(
+        Arguments.of(
+            "replicas: 3\n",
+            "replicas: three\n",
+            "KafkaNodePool all, spec.replicas (line 8): 'three' (expected: a whole number"),
+        Arguments.of(
+            "replicas: 3\n",
+            "replicas: {{ .Values.replicas }}\n",
+            "line 8: a key that is no text, as in a template"),
+        Arguments.of("  replicas: 3\n", "\treplicas: 3\n", "line 8: "),
+        Arguments.of("size: 20Gi", "size: 20GB", "spec.storage.size (line 10): size: '20GB'"),
+        Arguments.of(
+            "roles: [controller, broker]",
+            "roles: broker",
+            "spec.roles (line 9): 'broker' (expected: a list)"),
+        Arguments.of(
+            "roles: [controller, broker]",
+            "roles: [broker]",
+            "also a KafkaNodePool with the role controller"),
+        Arguments.of("20Gi}\n---\n", "20Gi}\n", "line 11: the key apiVersion a second time"),
+        Arguments.of("[All]", "[all]", "operations[0] (line 53): 'all' (expected: an operation"),
+        Arguments.of("broker.rack: a", "broker.rack: \u0007", "line 25: the character U+0007"),
+        Arguments.of("name: shop\n", "name: *shop\n", "line 15: the alias *shop"),
+        Arguments.of("kind: KafkaTopic\n", "", "line 32: a document without kind"),
+        Arguments.of("v1\nkind: Kafka\n", "v1beta1\nkind: Kafka\n", "apiVersion (line 12)"),
+        Arguments.of(
+            "kind: Kafka\n", "kind: KafkaConnect\n", "Kafka resources: [] (expected: one"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mistakes")
+  void namesMistakeWithItsLine(String right, String wrong, String message) {
+    assertThat(ALL).contains(right);
+    assertThatThrownBy(() -> StrimziResources.parse(ALL.replace(right, wrong)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void namesFileWithOtherEncoding(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("kafka.yaml"), "\n# für\n" + ALL, StandardCharsets.ISO_8859_1);
+
+    assertThatThrownBy(() -> StrimziResources.read(folder))
+        .hasMessageStartingWith(file + ", line 2: a character in another encoding");
+  }
+
+  @Test
+  void choosesAmongClustersByName(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("all.yaml"),
+            ALL + "---\n" + (POOL + "---\n" + KAFKA).replace("shop", "other"));
+
+    assertThatThrownBy(() -> StrimziResources.read(file))
+        .hasMessageContaining("choose one of shop, other");
+    assertThat(StrimziResources.read(file, "other").spec().kafka().topics()).isEmpty();
+    assertThat(StrimziResources.read(file, "shop").spec().kafka().topics()).hasSize(1);
+  }
+
+  @Test
+  void listsTopicThatOperatorIgnores() {
+    StrimziDescription read =
+        StrimziResources.parse(ALL.replaceFirst("  labels: \\{strimzi.io/cluster: shop}\n", ""));
+
+    assertThat(read.spec().kafka().topics()).isEmpty();
+    assertThat(read.omissions())
+        .contains(
+            "KafkaTopic audit-log (line 32): the operator ignores it, since it lacks the label strimzi.io/cluster");
+  }
+
+  @Test
+  void refusesContentPastItsLimits() {
+    String doubling =
+        IntStream.range(0, 40)
+            .mapToObj(i -> "a" + (i + 1) + ": &a" + (i + 1) + " [*a" + i + ", *a" + i + "]\n")
+            .collect(Collectors.joining("", "kind: Kafka\na0: &a0 x\n", ""));
+
+    assertThatThrownBy(() -> StrimziResources.parse(doubling))
+        .hasMessageContaining("too much content");
+    assertThatThrownBy(() -> StrimziResources.parse("[".repeat(5_000)))
+        .hasMessageContaining("too much content");
+  }
+
+  @Test
+  void readsOrNamesPlaceOfAnyEdit() {
+    List<String> lines =
+        StrimziResources.manifests(Specs.withKraft(), StrimziApi.V1)
+            .toYaml()
+            .replaceAll("(?s)---[^-]*\"ConfigMap\".*?(?=\n---)", "")
+            .lines()
+            .toList();
+    List<String> values =
+        List.of("", "0", "-1", "99999999999", "[]", "{}", "[a]", "{a: b}", "'", "ä b", "true", "~");
+    Random random = new Random(50);
+    int read = 0;
+    for (int run = 0; run < 400; run++) {
+      List<String> edited = new ArrayList<>(lines);
+      int at = random.nextInt(lines.size());
+      String line = edited.remove(at);
+      if (random.nextInt(4) > 0) {
+        edited.add(at, line.replaceFirst(":.*", ": " + values.get(random.nextInt(values.size()))));
+      }
+      try {
+        assertThat(StrimziResources.parse(String.join("\n", edited)).spec().kafka().brokers())
+            .isPositive();
+        read++;
+      } catch (IllegalArgumentException e) {
+        assertThat(e).as("edit of %s", line).hasMessageFindingMatch("line \\d+|Kafka resources");
+      }
+    }
+    assertThat(read).isBetween(50, 350);
+  }
+
+  @Test
+  @Tag("thorough")
+  void startsTwinOfFile() throws Exception {
+    try (Deployment twin =
+            Twin.of(StrimziResources.parse(ALL).spec())
+                .brokersUpTo(1)
+                .deployTo(EmbeddedTarget.create());
+        Admin owner = Admin.create(twin.clientSettings());
+        Admin checkout = Admin.create(twin.clientSettingsAs("checkout"))) {
+      assertThat(owner.listTopics().names().get()).contains("Audit_Log");
+      assertThatThrownBy(
+              () -> checkout.describeTopics(List.of("orders-open")).allTopicNames().get())
+          .hasCauseInstanceOf(UnknownTopicOrPartitionException.class);
+      assertThatThrownBy(
+              () -> checkout.describeTopics(List.of("orders-secret")).allTopicNames().get())
+          .hasCauseInstanceOf(TopicAuthorizationException.class);
+    }
+  }
+}
