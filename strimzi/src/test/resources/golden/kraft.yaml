@@ -133,8 +133,12 @@ spec:
     template:
       topicOperatorContainer:
         env:
-        - name: "STRIMZI_USE_FINALIZERS"
-          value: "false"
+        - name: "STRIMZI_MAX_QUEUE_SIZE"
+          value: "100000"
+      userOperatorContainer:
+        env:
+        - name: "STRIMZI_WORK_QUEUE_SIZE"
+          value: "100000"
       pod:
         imagePullSecrets:
         - name: "registry"
@@ -233,6 +237,8 @@ spec:
         annotations:
           slipway.dev/topology: "dedicated controllers [50, 51, 52], brokers from\
             \ 100"
+          slipway.dev/brokers: "3"
+          slipway.dev/secured: "true"
 ---
 apiVersion: "kafka.strimzi.io/v1"
 kind: "KafkaNodePool"

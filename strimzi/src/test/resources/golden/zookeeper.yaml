@@ -165,8 +165,8 @@ spec:
     template:
       topicOperatorContainer:
         env:
-        - name: "STRIMZI_USE_FINALIZERS"
-          value: "false"
+        - name: "STRIMZI_MAX_QUEUE_SIZE"
+          value: "100000"
   kafkaExporter:
     groupRegex: ".*"
     topicRegex: ".*"

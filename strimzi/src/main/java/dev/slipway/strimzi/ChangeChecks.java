@@ -3,18 +3,28 @@ package dev.slipway.strimzi;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.render.OwnerObject;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +58,8 @@ final class ChangeChecks {
     ofOthers();
     userSecrets(client, requests);
     keptVolumes();
+    observed.kafka().ifPresent(this::downgrade);
+    difference.plan().workloads().forEach(workload -> expansion(workload, client.client()));
     if (!reasons.isEmpty()) {
       throw new ApplyException(
           code,
@@ -222,6 +234,12 @@ final class ChangeChecks {
     observed
         .ofClaims(NodeRenderer.TOPOLOGY)
         .forEach(topology -> topology(topology, "the kept volumes have"));
+    difference
+        .plan()
+        .workloads()
+        .forEach(
+            workload ->
+                observed.firstClaim(workload).ifPresent(claim -> keptVolume(workload, claim)));
     List<String> ids = observed.ofClaims(Labels.CLUSTER_ID);
     if (StrimziPlanner.usesKraft(difference.plan().spec())
         && (ids.size() > 1 || observed.clusterId().isEmpty())) {
@@ -238,5 +256,114 @@ final class ChangeChecks {
               + Labels.CLUSTER_ID
               + " to cluster.id of their file meta.properties, or delete them");
     }
+  }
+
+  private void keptVolume(WorkloadPlan workload, PersistentVolumeClaim claim) {
+    if (!(workload.asked().storage() instanceof StorageSpec.Persistent volume)
+        || volume.size().bytes() < bytes(claim)) {
+      refuse(
+          FailureCode.DATA_AT_RISK,
+          workload.role().program() + ".storage: " + workload.asked().storage(),
+          "volumes of at least " + new DataSize(bytes(claim)) + ", as the kept ones are",
+          "keep the storage, or delete the claims");
+    }
+    Map<String, String> recorded = claim.getMetadata().getAnnotations();
+    String brokers = recorded.getOrDefault(NodeRenderer.BROKERS, "");
+    if (brokers.matches("\\d{1,9}") && Integer.parseInt(brokers) > workload.replicas()) {
+      refuse(
+          FailureCode.DATA_AT_RISK,
+          "kafka.brokers: " + workload.replicas(),
+          "at least " + brokers + ", whose kept volumes have partitions",
+          "deploy " + brokers + " brokers first, and then fewer");
+    }
+    if ("false".equals(recorded.get(NodeRenderer.SECURED))
+        && difference
+            .plan()
+            .spec()
+            .security()
+            .filter(security -> !security.deleteOtherUsers())
+            .isPresent()) {
+      refuse(
+          FailureCode.DATA_AT_RISK,
+          "security: new for the kept volumes",
+          "a running cluster, in which Slipway finds the users that the operator would delete",
+          "deploy without secured(...) first, or set deleteOtherUsers(true)");
+    }
+  }
+
+  private static long bytes(PersistentVolumeClaim claim) {
+    return Optional.ofNullable(claim.getSpec().getResources().getRequests().get("storage"))
+        .map(size -> size.getNumericalAmount().longValue())
+        .orElse(1L);
+  }
+
+  /**
+   * Refuses larger volumes if their class can't expand them. The operator would only warn, and then
+   * refuse the old size.
+   */
+  private void expansion(WorkloadPlan workload, KubernetesClient client) {
+    observed
+        .firstClaim(workload)
+        .filter(
+            claim ->
+                workload.asked().storage() instanceof StorageSpec.Persistent volume
+                    && volume.size().bytes() > bytes(claim))
+        .filter(
+            claim ->
+                !isExpandable(
+                    Objects.requireNonNullElse(claim.getSpec().getStorageClassName(), ""), client))
+        .ifPresent(
+            claim ->
+                refuse(
+                    FailureCode.UNSUPPORTED_CHANGE,
+                    workload.role().program() + ".storage: " + workload.asked().storage(),
+                    new DataSize(bytes(claim))
+                        + ", since the class of the claim "
+                        + claim.getMetadata().getName()
+                        + " lacks allowVolumeExpansion",
+                    "keep the size, or allow the expansion"));
+  }
+
+  private static boolean isExpandable(String storageClass, KubernetesClient client) {
+    try {
+      return !storageClass.isEmpty()
+          && Optional.ofNullable(
+                  client.storage().v1().storageClasses().withName(storageClass).get())
+              .map(found -> found.getAllowVolumeExpansion())
+              .orElse(false);
+    } catch (KubernetesClientException unknown) {
+      return true;
+    }
+  }
+
+  /**
+   * Refuses a version that can't read the metadata. A paused operator forgets the version with
+   * which it would check this.
+   */
+  private void downgrade(Resource kafka) {
+    Function<String, List<Integer>> line =
+        version ->
+            Pattern.compile("\\d{1,4}")
+                .matcher(version)
+                .results()
+                .limit(2)
+                .map(number -> Integer.valueOf(number.group()))
+                .toList();
+    String wanted = difference.plan().spec().kafka().version();
+    kafka
+        .text("/status/kafkaMetadataVersion")
+        .filter(
+            metadata ->
+                Arrays.compare(
+                        line.apply(wanted).toArray(Integer[]::new),
+                        line.apply(metadata).toArray(Integer[]::new))
+                    < 0)
+        .ifPresent(
+            metadata ->
+                refuse(
+                    FailureCode.UNSUPPORTED_CHANGE,
+                    "kafka.version: " + wanted,
+                    "one that can read metadata of " + metadata,
+                    "keep the version, or restore a backup into a new cluster"));
   }
 }

@@ -31,6 +31,10 @@ record Completion(State state, String reason) {
     return new Completion(State.WAITING, reason);
   }
 
+  static boolean isRefused(Resource resource) {
+    return of(resource, Optional.of(resource)).state == State.REFUSED;
+  }
+
   /** Returns the first refusal, or else the first of those that wait, with the number of others. */
   static Completion of(Stream<Completion> all) {
     List<Completion> open = all.filter(one -> one.state != State.DONE).toList();

@@ -32,12 +32,10 @@ record Deletion(TargetContext target, ClusterPlan plan, boolean withVolumes) {
         lease.requireHeld(List.of(PURPOSE));
         Observed observed = Observed.read(client);
         stopPods(client, observed, tracker);
-        // The topic operator has ended, so it deletes no topic.
         requests.atOnce(
             Stream.of(Kind.TOPIC, Kind.USER, Kind.CONFIG_MAP)
                 .flatMap(kind -> observed.of(kind).stream())
-                .filter(resource -> resource.isManagedFor(plan.name()))
-                .<Supplier<Boolean>>map(resource -> () -> client.delete(resource))
+                .<Supplier<Boolean>>map(resource -> () -> remove(client, resource))
                 .toList());
         if (withVolumes) {
           ResourceClient.request(
@@ -55,6 +53,19 @@ record Deletion(TargetContext target, ClusterPlan plan, boolean withVolumes) {
       }
     }
     new Namespaces(target.client(), plan.spec()).deleteIfUnused(client);
+  }
+
+  /**
+   * Deletes a resource of Slipway. Topics of others stay, but without the finalizer of the operator
+   * that has ended.
+   */
+  private boolean remove(ResourceClient client, Resource resource) {
+    boolean isOwn = resource.isManagedFor(plan.name());
+    if (resource.kind() == Kind.TOPIC) {
+      client.removeFinalizer(
+          isOwn ? client.apply(Topics.unmanaged(resource), true, false) : resource);
+    }
+    return isOwn && client.delete(resource);
   }
 
   private void stopPods(ResourceClient client, Observed observed, ProgressTracker tracker) {

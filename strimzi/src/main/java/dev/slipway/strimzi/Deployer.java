@@ -1,15 +1,10 @@
 package dev.slipway.strimzi;
 
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.kubernetes.change.Changes;
@@ -17,7 +12,6 @@ import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.verify.existing.ExistingCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -85,7 +78,7 @@ final class Deployer implements AutoCloseable {
 
   Changes diff() {
     Difference difference = difference();
-    inRunningCluster(difference, false);
+    new RunningKafka(target, client.api(), difference, tracker).prepare(false);
     return difference.changes(namespaces.isMissing());
   }
 
@@ -115,10 +108,11 @@ final class Deployer implements AutoCloseable {
         }
         throw e;
       }
-      inRunningCluster(difference, true);
+      RunningKafka running = new RunningKafka(target, client.api(), difference, tracker);
+      running.prepare(true);
       lease.requireHeld(List.of("apply the resources", "apply topics"));
       client.apply(state, true, false);
-      change(difference, lease);
+      change(difference, running, lease);
       return StrimziPlanner.plan(
           spec,
           client.api(),
@@ -156,9 +150,22 @@ final class Deployer implements AutoCloseable {
         .forEach(
             resource ->
                 difference.existing(resource).ifPresent(live -> all.put(live.name(), live)));
-    forEach(difference.changed(kind), this::apply)
+    forEach(difference.changed(kind), resource -> apply(forRetry(resource, difference)))
         .forEach(applied -> all.put(applied.name(), applied));
     return List.copyOf(all.values());
+  }
+
+  /**
+   * Marks a resource that the operator has refused, so that it tries again although nothing else
+   * has changed.
+   */
+  private static Resource forRetry(Resource resource, Difference difference) {
+    return difference
+        .existing(resource)
+        .filter(Completion::isRefused)
+        .flatMap(live -> live.text("/metadata/resourceVersion"))
+        .map(version -> resource.annotated("slipway.dev/retry", version))
+        .orElse(resource);
   }
 
   /** Creates a new cluster as a paused resource, for which an operator only writes a status. */
@@ -188,102 +195,7 @@ final class Deployer implements AutoCloseable {
             + ResourceClient.INSTALL);
   }
 
-  /** Runs the checks that need the brokers, and then moves the partitions of those that leave. */
-  private void inRunningCluster(Difference difference, boolean moves) {
-    Observed observed = difference.observed();
-    List<Integer> leaving = difference.leavingBrokers();
-    boolean startsUserOperator =
-        spec.security().filter(security -> !security.deleteOtherUsers()).isPresent()
-            && observed
-                .kafka()
-                .filter(
-                    kafka ->
-                        kafka.text("/status/kafkaVersion").isPresent()
-                            && kafka.json().at("/spec/entityOperator/userOperator").isMissingNode())
-                .isPresent();
-    if (leaving.isEmpty() && !startsUserOperator) {
-      return;
-    }
-    ClusterPlan running =
-        StrimziPlanner.plan(
-            ResourceReader.read(
-                    Stream.of(Kind.KAFKA, Kind.POOL).flatMap(kind -> observed.of(kind).stream()),
-                    names.cluster())
-                .spec(),
-            client.api(),
-            observed.kafkaVersion(),
-            Optional.empty());
-    try (StrimziAccess access = new StrimziAccess(target.client(), running)) {
-      Access.Door brokers = access.endpoint(running.interBrokerListener());
-      if (startsUserOperator) {
-        requireNoOtherUsers(brokers, difference);
-      }
-      if (!leaving.isEmpty()) {
-        drain(brokers, difference, moves);
-      }
-    }
-  }
-
-  private void drain(Access.Door brokers, Difference difference, boolean moves) {
-    try (ClusterAdmin admin = target.admins().open(brokers)) {
-      Drain drain = new Drain(admin, difference.plan(), difference.leavingBrokers(), tracker);
-      if (moves) {
-        drain.run();
-      } else {
-        drain.moves(admin.replicas());
-      }
-    } catch (IllegalStateException | IllegalArgumentException e) {
-      throw new NotReadyException(
-          names.context()
-              + "brokers "
-              + difference.leavingBrokers()
-              + " can't be removed yet: "
-              + e.getMessage()
-              + "\n  fix: deploy again to continue",
-          List.of(),
-          e);
-    }
-  }
-
-  /**
-   * Refuses to start the user operator while Kafka has users without a {@code KafkaUser}, which it
-   * would delete.
-   */
-  private void requireNoOtherUsers(Access.Door brokers, Difference difference) {
-    Set<String> others = new TreeSet<>();
-    ExistingCluster.of(brokers.clientSettings())
-        .read()
-        .spec()
-        .security()
-        .ifPresent(
-            security -> {
-              security.users().stream()
-                  .filter(user -> !user.authentication().equals(Optional.of(Authentication.NONE)))
-                  .forEach(user -> others.add(user.name()));
-              security
-                  .quotas()
-                  .forEach(
-                      quota ->
-                          quota
-                              .user()
-                              .filter(user -> !user.equals(QuotaSpec.DEFAULT))
-                              .ifPresent(others::add));
-            });
-    Stream.concat(
-            difference.rendered(Kind.USER).stream(), difference.observed().of(Kind.USER).stream())
-        .map(Resource::name)
-        .forEach(others::remove);
-    if (!others.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.DATA_AT_RISK,
-          names.context()
-              + "the operator would delete the passwords and quotas of the users "
-              + ShortList.of(List.copyOf(others), 20)
-              + " (expected: only users of the specification); nothing was changed\n  fix: add them to secured(...), or allow it with deleteOtherUsers(true)");
-    }
-  }
-
-  private void change(Difference difference, ClusterLease lease) {
+  private void change(Difference difference, RunningKafka running, ClusterLease lease) {
     List<Resource> removedUsers = difference.obsolete(Kind.USER);
     if (!removedUsers.isEmpty()) {
       tracker.report("users", "deleting " + ShortList.of(removedUsers, 20));
@@ -299,9 +211,11 @@ final class Deployer implements AutoCloseable {
                 .collect(Collectors.toSet());
     OperatorWait operator = new OperatorWait(client, difference.plan(), tracker, replacedPods);
     operator.until(applyCluster(difference));
+    running.unregisterRemovedBrokers();
 
     // Topics come last, since they may need the new brokers.
     lease.requireHeld(List.of("apply topics"));
+    running.requireSpecifiedTopicSettings();
     entities.addAll(apply(difference, Kind.TOPIC));
     if (!entities.isEmpty()) {
       operator.until(entities);
@@ -310,7 +224,7 @@ final class Deployer implements AutoCloseable {
         forEach(difference.obsolete(Kind.TOPIC), topic -> apply(Topics.unmanaged(topic)));
     if (!removedTopics.isEmpty()) {
       Topics.awaitUnmanaged(client, removedTopics, tracker.left());
-      forEach(removedTopics, client::delete);
+      forEach(removedTopics, topic -> client.delete(client.removeFinalizer(topic)));
       tracker.report(
           "topics",
           "no longer managed, but kept in Kafka: "
@@ -320,12 +234,13 @@ final class Deployer implements AutoCloseable {
   }
 
   /**
-   * Applies the {@code Kafka} resource and the pools, and returns them. The operator is paused in
-   * between, or it would restart pods for half of the change, and give a new cluster a random id.
+   * Applies the {@code Kafka} resource and the pools, and returns them. If both change, the
+   * operator is paused in between, or it would restart pods for half of the change, and give a new
+   * cluster a random id.
    */
   private List<Resource> applyCluster(Difference difference) {
     Observed observed = difference.observed();
-    if (!difference.changed(Kind.POOL).isEmpty()) {
+    if (observed.isNew() || difference.changesKafkaAndPools()) {
       apply(Difference.paused(difference.kafka(observed.of(Kind.POOL))));
     }
     List<Resource> pools = apply(difference, Kind.POOL);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -113,19 +114,36 @@ final class Difference {
   }
 
   /**
-   * Checks whether the existing generation covers these pools. One with a refused scale-down
-   * doesn't.
+   * Checks whether the existing generation covers these pools. A refused one doesn't, so that the
+   * operator tries again.
    */
   private boolean coversPools(List<Resource> pools) {
     return leavingBrokers().isEmpty()
+        && observed.kafka().filter(Completion::isRefused).isEmpty()
         && existingPools().filter(text -> text.startsWith(generations(pools))).isPresent();
   }
 
-  private static String generations(List<Resource> pools) {
+  /** Describes the pools. A change of labels restarts pods too, but raises no generation. */
+  private String generations(List<Resource> pools) {
     return pools.stream()
         .map(pool -> pool.name() + "=" + pool.generation())
         .sorted()
-        .collect(Collectors.joining(",", "", " after "));
+        .collect(
+            Collectors.joining(
+                ",",
+                "",
+                " labels "
+                    + hash(new TreeMap<>(plan.spec().labels()).toString()).substring(0, 8)
+                    + " after "));
+  }
+
+  /** Checks whether both the pools and other fields of the {@code Kafka} resource change. */
+  boolean changesKafkaAndPools() {
+    return !changed(Kind.POOL).isEmpty()
+        && observed
+            .kafka()
+            .filter(live -> content(live).equals(content(rendered(Kind.KAFKA).get(0))))
+            .isEmpty();
   }
 
   static Resource paused(Resource kafka) {
@@ -151,6 +169,9 @@ final class Difference {
     if (Stream.of(Resource.OWN_PAUSE, Topics.RELEASED)
         .anyMatch(key -> live.annotation(key).isPresent())) {
       return Optional.of("an earlier change was interrupted");
+    }
+    if (Completion.isRefused(live)) {
+      return Optional.of("the operator has refused it before");
     }
     if (!isAsApplied) {
       return Optional.of("its labels or annotations have changed");

@@ -34,6 +34,10 @@ record Names(String cluster, String namespace) {
     return podSet(role) + "-" + (role == NodeRole.ZOOKEEPER ? id - 1 : id);
   }
 
+  String claim(NodeRole role, int id) {
+    return (role == NodeRole.ZOOKEEPER ? "data-" : "data-0-") + pod(role, id);
+  }
+
   String host(NodeRole role, int id) {
     return inCluster(
         pod(role, id)

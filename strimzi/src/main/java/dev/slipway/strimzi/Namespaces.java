@@ -85,7 +85,8 @@ record Namespaces(KubernetesClient client, ClusterSpec spec) {
   }
 
   /**
-   * Deletes the namespace if it was created for the cluster, and has no claims or other clusters.
+   * Deletes the namespace if it was created for the cluster, and has no claims, pods or other
+   * clusters.
    */
   void deleteIfUnused(ResourceClient resources) {
     if (spec.namespaces().existing()) {
@@ -100,6 +101,17 @@ record Namespaces(KubernetesClient client, ClusterSpec spec) {
                 resources.list(Kind.KAFKA).isEmpty()
                     && resources.claims(Map.of()).stream()
                         .allMatch(HasMetadata::isMarkedForDeletion))
+        .filter(
+            namespace ->
+                ResourceClient.request(
+                    "list pods",
+                    () ->
+                        client
+                            .pods()
+                            .inNamespace(spec.namespaces().kafka())
+                            .list()
+                            .getItems()
+                            .isEmpty()))
         .ifPresent(
             namespace ->
                 ResourceClient.request(

@@ -28,6 +28,12 @@ record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
    */
   static final String TOPOLOGY = "slipway.dev/topology";
 
+  /** The annotation of claims with the number of brokers, which may all have partitions. */
+  static final String BROKERS = "slipway.dev/brokers";
+
+  /** The annotation of claims that says whether the operator has managed the users. */
+  static final String SECURED = "slipway.dev/secured";
+
   static final String HOSTNAME = "kubernetes.io/hostname";
 
   /** Describes the quorum and the first id of the brokers. Strimzi can change neither. */
@@ -81,12 +87,21 @@ record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
                 "persistentVolumeClaim",
                 when(
                     nodes.storage() instanceof StorageSpec.Persistent,
-                    object(
-                        "metadata",
-                        object(
-                            "annotations",
-                            object(
-                                TOPOLOGY, topology(plan), Labels.CLUSTER_ID, plan.clusterId()))))));
+                    object("metadata", object("annotations", claimAnnotations())))));
+  }
+
+  /** Renders what a later deployment has to know about kept volumes. */
+  private ObjectNode claimAnnotations() {
+    boolean isBroker = workload.role() == NodeRole.BROKER;
+    return object(
+        TOPOLOGY,
+        topology(plan),
+        Labels.CLUSTER_ID,
+        plan.clusterId(),
+        BROKERS,
+        when(isBroker, Integer.toString(workload.replicas())),
+        SECURED,
+        when(isBroker, Boolean.toString(plan.spec().security().isPresent())));
   }
 
   /** Renders the storage. That of a pool is a list, since only a list can get further volumes. */

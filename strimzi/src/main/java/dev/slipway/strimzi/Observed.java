@@ -1,6 +1,7 @@
 package dev.slipway.strimzi;
 
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
@@ -66,6 +67,12 @@ record Observed(Names names, List<Resource> resources, List<PersistentVolumeClai
         .flatMap(claim -> Stream.ofNullable(claim.getMetadata().getAnnotations().get(annotation)))
         .distinct()
         .toList();
+  }
+
+  /** Returns the claim of the first node of a kind. Those of later ones may be of removed nodes. */
+  Optional<PersistentVolumeClaim> firstClaim(WorkloadPlan workload) {
+    String name = names.claim(workload.role(), workload.nodes().get(0).id());
+    return claims.stream().filter(claim -> claim.getMetadata().getName().equals(name)).findAny();
   }
 
   /** Returns the ids of the brokers that the operator runs. */

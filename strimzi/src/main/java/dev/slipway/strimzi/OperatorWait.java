@@ -63,7 +63,10 @@ final class OperatorWait {
   void until(List<Resource> applied) {
     Kind[] kinds = applied.stream().map(Resource::kind).distinct().toArray(Kind[]::new);
     try (ClusterWatch watch = ClusterWatch.open(client, kinds)) {
-      if (!watch.await(tracker.left(), () -> isDone(watch, applied))) {
+      // The status of such a resource may be that of the attempt before.
+      TimeLimit retry =
+          TimeLimit.in(applied.stream().anyMatch(Completion::isRefused) ? PATIENCE : Duration.ZERO);
+      if (!watch.await(tracker.left(), () -> isDone(watch, applied, retry))) {
         throw new NotReadyException(
             client.names().context()
                 + "the operator hasn't finished within "
@@ -76,7 +79,7 @@ final class OperatorWait {
     }
   }
 
-  private boolean isDone(ClusterWatch watch, List<Resource> applied) {
+  private boolean isDone(ClusterWatch watch, List<Resource> applied, TimeLimit retry) {
     Map<String, Pod> pods = watch.pods();
     Completion now =
         Completion.of(
@@ -85,7 +88,7 @@ final class OperatorWait {
                 PodNames.nodes(plan).stream()
                     .filter(node -> !pods.containsKey(node) || !PodHealth.isReady(pods.get(node)))
                     .map(node -> Completion.waiting("pod " + node + " isn't ready"))));
-    if (now.state() == Completion.State.REFUSED) {
+    if (now.state() == Completion.State.REFUSED && retry.passed()) {
       throw new ApplyException(
           FailureCode.OPERATOR_REFUSED,
           client.names().context()
@@ -94,6 +97,11 @@ final class OperatorWait {
               + "\n  The resources stay applied, and running pods keep running.");
     }
     if (now.state() == Completion.State.DONE) {
+      applied.stream()
+          .flatMap(resource -> watch.current(resource).stream())
+          .flatMap(resource -> resource.conditions("Warning", true))
+          .distinct()
+          .forEach(warning -> tracker.report("operator", "warning: " + warning));
       return true;
     }
     if (!now.equals(last)) {

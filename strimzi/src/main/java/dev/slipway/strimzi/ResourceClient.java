@@ -1,5 +1,6 @@
 package dev.slipway.strimzi;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -181,6 +182,28 @@ record ResourceClient(KubernetesClient client, StrimziApi api, Names names) {
                 .patch(
                     PatchContext.of(PatchType.JSON_MERGE),
                     Json.object("status", Json.object("clusterId", id)).toString()));
+  }
+
+  /** Removes the finalizer of the topic operator, and returns the resource. */
+  Resource removeFinalizer(Resource topic) {
+    List<JsonNode> finalizers = topic.json().at("/metadata/finalizers").valueStream().toList();
+    ObjectNode patch = Json.object();
+    patch
+        .withObject("/metadata")
+        .putArray("finalizers")
+        .addAll(
+            finalizers.stream()
+                .filter(name -> !name.asText().equals("strimzi.io/topic-operator"))
+                .toList());
+    if (!finalizers.isEmpty()) {
+      request(
+          "patch " + topic,
+          () ->
+              objects(topic.kind())
+                  .withName(topic.name())
+                  .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+    }
+    return topic;
   }
 
   /** Deletes an object, and returns whether it existed. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -410,10 +411,15 @@ final class ResourceReader {
         operators.get(operator).skip();
       }
     }
-    operators.get("template", "topicOperatorContainer", "env").items().stream()
+    Stream.of("topicOperatorContainer", "userOperatorContainer")
+        .flatMap(container -> operators.get("template", container, "env").items().stream())
         .filter(
             variable ->
-                variable.get("name").peek().equals(Optional.of(ResourceRenderer.USE_FINALIZERS)))
+                Set.of(
+                        ResourceRenderer.TOPIC_QUEUE,
+                        ResourceRenderer.USER_QUEUE,
+                        ResourceRenderer.USE_FINALIZERS)
+                    .contains(variable.get("name").peek().orElse("")))
         .forEach(Field::skip);
     Stream.of(operators, kafka.get("spec", "kafkaExporter"))
         .forEach(owner -> owner.get("template", "pod", "imagePullSecrets").skip());

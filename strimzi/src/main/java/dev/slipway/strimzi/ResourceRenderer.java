@@ -12,6 +12,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.kubernetes.spi.VariableExpansion;
@@ -24,6 +25,11 @@ import java.util.TreeMap;
 /** Renders the resources of a cluster. */
 final class ResourceRenderer {
   static final String NEXT_IDS = "strimzi.io/next-node-ids";
+
+  /** The variable of the topic operator, which otherwise ends if it has more than 1,024 topics. */
+  static final String TOPIC_QUEUE = "STRIMZI_MAX_QUEUE_SIZE";
+
+  static final String USER_QUEUE = "STRIMZI_WORK_QUEUE_SIZE";
   static final String USE_FINALIZERS = "STRIMZI_USE_FINALIZERS";
 
   /**
@@ -197,8 +203,10 @@ final class ResourceRenderer {
   }
 
   /**
-   * Renders the operators of topics and users. Topics get no finalizers, which would block the
-   * deletion of the namespace once the cluster is gone.
+   * Renders the operators of topics and users. In tests, topics get no finalizers, which would
+   * block the deletion of the namespace after a crash. Other clusters need them: without, the
+   * operator deletes a topic whenever a resource with its name is deleted, also one of another
+   * cluster in the namespace.
    */
   private ObjectNode entityOperator(ObjectNode pod) {
     ObjectNode operator =
@@ -207,6 +215,10 @@ final class ResourceRenderer {
             object("requests", object("cpu", OPERATOR_CPU)),
             "livenessProbe",
             livenessProbe());
+    List<ObjectNode> ofTopics = new ArrayList<>(List.of(queue(TOPIC_QUEUE)));
+    if (TestNamespaces.isOfTest(spec)) {
+      ofTopics.add(object("name", USE_FINALIZERS, "value", "false"));
+    }
     return object(
         "topicOperator",
         operator,
@@ -215,8 +227,14 @@ final class ResourceRenderer {
         "template",
         object(
                 "topicOperatorContainer",
-                object("env", List.of(object("name", USE_FINALIZERS, "value", "false"))))
+                object("env", ofTopics),
+                "userOperatorContainer",
+                when(users.isPresent(), object("env", List.of(queue(USER_QUEUE)))))
             .setAll(pod));
+  }
+
+  private static ObjectNode queue(String variable) {
+    return object("name", variable, "value", "100000");
   }
 
   private static ObjectNode livenessProbe() {

@@ -270,7 +270,8 @@ public final class StrimziDeployment implements Deployment {
   }
 
   /**
-   * {@inheritDoc} The namespace is deleted too, if it was created for the cluster and has no other.
+   * {@inheritDoc} The namespace is deleted too, if it was created for the cluster and has no other
+   * pods or claims.
    *
    * @throws ApplyException if another deployment is changing the cluster, or a permission is
    *     missing

@@ -216,7 +216,7 @@ class OperatorTest {
 
   @Test
   @Order(7)
-  void namesUsersThatOperatorWouldDelete() throws Exception {
+  void namesUsersAndSettingsThatOperatorWouldDelete() throws Exception {
     ClusterSpec open =
         cluster("open")
             .kraft()
@@ -241,6 +241,18 @@ class OperatorTest {
 
       assertThatThrownBy(() -> target.deploy(open.toBuilder().security(security -> {}).build()))
           .hasMessageContaining("the users by-hand");
+      admin
+          .createTopics(
+              List.of(new NewTopic("archive", 1, (short) 1).configs(Map.of("retention.ms", "-1"))))
+          .all()
+          .get();
+      assertThatThrownBy(
+              () ->
+                  target.deploy(
+                      open.toBuilder()
+                          .kafka(open.kafka().toBuilder().topic("archive").build())
+                          .build()))
+          .hasMessageContaining("retention.ms=-1 of archive");
     } finally {
       deployment.deleteWithVolumes();
     }

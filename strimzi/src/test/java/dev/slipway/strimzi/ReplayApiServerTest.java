@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -198,6 +199,12 @@ class ReplayApiServerTest {
         .isInstanceOfSatisfying(
             ApplyException.class,
             e -> assertThat(e.code()).isEqualTo(FailureCode.OPERATOR_REFUSED));
+
+    // The same specification, after an upgrade of the operator.
+    generation = operator.kafka().generation();
+    deployment = deploy(spec("refused", kafka -> kafka.version("4.0.0")));
+    operator.conditions(operator.awaitChange(generation), ready());
+    assertThat(deployment.join().plan().spec().kafka().version()).isEqualTo("4.0.0");
   }
 
   @Test
@@ -229,11 +236,19 @@ class ReplayApiServerTest {
   @Test
   void removesTopicResourceOnlyWhenUnmanaged() throws InterruptedException {
     ReplayedOperator operator = operator("topics");
-    create(spec("topics", kafka -> {}));
     CompletableFuture<StrimziDeployment> deployment =
         deploy(spec("topics", kafka -> kafka.topic("kept", topic -> topic.partitions(3))));
+    operator.create();
     Resource topic = operator.await(Kind.TOPIC, "topics.kept", any -> true);
     awaitProgress(deployment, "KafkaTopic topics.kept isn't reconciled yet");
+    operator
+        .resources()
+        .objects(Kind.TOPIC)
+        .withName(topic.name())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            object("metadata", object("finalizers", List.of("strimzi.io/topic-operator")))
+                .toString());
     operator.conditions(topic, ready());
     deployment.join();
     assertThatThrownBy(() -> target.diff(spec("topics", kafka -> kafka.topic("kept"))))
@@ -268,6 +283,12 @@ class ReplayApiServerTest {
                         .build()))
         .hasMessageContainingAll(
             "nodes: combined controllers [0, 1, 2]", "the operator ignores other changes");
+    operator.status(operator.kafka(), object("kafkaMetadataVersion", "4.3-IV0"));
+    assertThatThrownBy(
+            () ->
+                target.diff(
+                    spec("kept", kafka -> kafka.version("4.2.1").storage(persistent("3Gi")))))
+        .hasMessageContainingAll("metadata of 4.3-IV0", "lacks allowVolumeExpansion");
 
     CompletableFuture<Boolean> deletion =
         begin(
@@ -291,6 +312,14 @@ class ReplayApiServerTest {
     assertThatThrownBy(() -> target.attach("kept")).hasMessageContaining("not in namespace kept");
     assertThatThrownBy(() -> target.deploy(cluster("kept").kraft(1).kafka(1).build()))
         .hasMessageContaining("as the kept volumes have");
+    assertThatThrownBy(
+            () ->
+                target.deploy(
+                    spec("kept", kafka -> {}).toBuilder().security(security -> {}).build()))
+        .hasMessageContainingAll("kafka.storage: ephemeral", "deploy without secured(...) first");
+    recordBrokers(operator, "2");
+    assertThatThrownBy(() -> target.deploy(spec)).hasMessageContaining("deploy 2 brokers first");
+    recordBrokers(operator, "1");
     create(spec);
     assertThat(operator.get(Kind.POOL, "kept-broker").text("/status/clusterId"))
         .isPresent()
@@ -358,5 +387,31 @@ class ReplayApiServerTest {
     operator.conditions(operator.awaitChange(generation), ready());
     forced.join();
     assertThat(operator.kafka().text("/spec/kafka/config/min.insync.replicas")).contains("1");
+  }
+
+  private static void recordBrokers(ReplayedOperator operator, String count) {
+    SERVER
+        .client()
+        .persistentVolumeClaims()
+        .inNamespace("kept")
+        .withName("data-0-" + operator.pod())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            object("metadata", object("annotations", object(NodeRenderer.BROKERS, count)))
+                .toString());
+  }
+
+  @Test
+  void waitsForRestartsByNewLabel() throws InterruptedException {
+    ReplayedOperator operator = operator("labelled");
+    create(spec("labelled", kafka -> {}));
+    long generation = operator.kafka().generation();
+
+    CompletableFuture<StrimziDeployment> deployment =
+        deploy(spec("labelled", kafka -> {}).toBuilder().label("team", "shop").build());
+    awaitProgress(deployment, "Kafka labelled isn't reconciled yet");
+    operator.conditions(operator.awaitChange(generation), ready());
+
+    assertThat(deployment.join().plan().spec().labels()).containsKey("team");
   }
 }

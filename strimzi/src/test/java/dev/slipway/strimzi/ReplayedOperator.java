@@ -125,7 +125,9 @@ record ReplayedOperator(ResourceClient resources) {
                   .withNewSpec()
                   .withAccessModes("ReadWriteOnce")
                   .withNewResources()
-                  .addToRequests("storage", new Quantity("1Gi"))
+                  .addToRequests(
+                      "storage",
+                      new Quantity(pool.text("/spec/storage/volumes/0/size").orElseThrow()))
                   .endResources()
                   .endSpec()
                   .build())

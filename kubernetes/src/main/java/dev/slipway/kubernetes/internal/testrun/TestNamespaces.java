@@ -79,6 +79,13 @@ public final class TestNamespaces {
     }
   }
 
+  /**
+   * Checks whether the specification is that of a test, whose cluster is alone in its namespace.
+   */
+  public static boolean isOfTest(ClusterSpec spec) {
+    return spec.labels().containsKey(RUN);
+  }
+
   /** Checks whether the specification was returned by {@link #reused}. */
   public static boolean isReused(ClusterSpec spec) {
     return REUSED.equals(spec.labels().get(RUN));
