@@ -57,7 +57,11 @@ record Completion(State state, String reason) {
         || !current.get().isObserved()) {
       return waiting(
           applied
-              + (current.filter(resource -> resource.is("ReconciliationPaused")).isPresent()
+              + (current
+                      .filter(
+                          resource ->
+                              resource.annotation(Resource.PAUSE).equals(Optional.of("true")))
+                      .isPresent()
                   ? " is paused"
                   : " isn't reconciled yet"));
     }

@@ -13,7 +13,7 @@ final class Medians {
   void add(String variant, long begin) {
     double taken = (System.nanoTime() - begin) / 1e9;
     seconds.computeIfAbsent(variant, first -> new ArrayList<>()).add(taken);
-    System.out.printf("%s: %.1f s%n", variant, taken);
+    System.out.printf("%s: %.2f s%n", variant, taken);
   }
 
   /** Prints a table that also compares the first variant with the others. */
@@ -23,7 +23,7 @@ final class Medians {
     seconds.forEach(
         (variant, taken) ->
             System.out.printf(
-                "| %s | %.1f | %.1f | %.1f | %.2f |%n",
+                "| %s | %.2f | %.2f | %.2f | %.2f |%n",
                 variant,
                 median(taken),
                 Collections.min(taken),
