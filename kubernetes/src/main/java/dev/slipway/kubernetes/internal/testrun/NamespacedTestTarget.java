@@ -6,7 +6,6 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.Target;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
-import dev.slipway.node.internal.line.Request;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** Launches the clusters of a test run in a Kubernetes cluster, each in its own namespace. */
