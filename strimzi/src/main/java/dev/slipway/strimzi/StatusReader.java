@@ -1,6 +1,5 @@
 package dev.slipway.strimzi;
 
-import dev.slipway.core.facts.MachineFacts.State;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;

@@ -8,7 +8,6 @@ import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
-import dev.slipway.core.probe.Access.Door;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
