@@ -54,7 +54,7 @@ final class ClusterReader {
   private final Omissions failures = new Omissions();
   private final Omissions omissions = new Omissions();
 
-  /** Whether a request was denied, which shows that the cluster has an authorizer. */
+  /** A flag for a denied request, which shows that the cluster has an authorizer. */
   private boolean wasDenied;
 
   ClusterReader(Admin admin, ExistingClients clients) {

@@ -20,6 +20,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
+import dev.slipway.verify.existing.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +122,7 @@ class DurationsTest {
             "EmbeddedDeployment.verify",
             "EmbeddedTarget.readyWithin",
             "EmbeddedTarget.reused",
+            "ExistingCluster.within",
             "FourLetterWord.ask",
             "FourLetterWord.status",
             // Use TimeLimit and the limits of verify, like the embedded target.
@@ -133,6 +135,9 @@ class DurationsTest {
             "ProbeResult.inconclusive",
             "ProbeResult.passed",
             "ReplicaAdmin.place",
+            // Use TimeLimit and the limits of verify too.
+            "StrimziDeployment.verify",
+            "StrimziTarget.readyWithin",
             "TimeLimit.in",
             "TimeLimit.millis",
             "TimeLimit.positive",
@@ -149,6 +154,8 @@ class DurationsTest {
   @MethodSource("longDurations")
   void verifiesWithLongLimit(Duration limit) {
     assertThat(kafka.verify(limit).orThrow().results()).isNotEmpty();
+    assertThat(ExistingCluster.of(kafka.clientSettings()).within(limit).read().brokers())
+        .hasSize(1);
   }
 
   @Test
