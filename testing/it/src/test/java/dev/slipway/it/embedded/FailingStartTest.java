@@ -15,8 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,13 +39,17 @@ class FailingStartTest {
 
   private final Path temp;
 
+  /** The processes of earlier test classes, such as a cluster that is shared for the session. */
+  private final Set<ProcessHandle> others =
+      ProcessHandle.current().children().collect(Collectors.toSet());
+
   FailingStartTest(@TempDir Path temp) {
     this.temp = temp;
   }
 
   @AfterEach
   void awaitNoChildProcesses() throws Exception {
-    Until.met(() -> ProcessHandle.current().children().findAny().isEmpty());
+    Until.met(() -> ProcessHandle.current().children().allMatch(others::contains));
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.junit5.ClusterExtension;
+import dev.slipway.junit5.Sharing;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.testing.Repeat;
 import dev.slipway.verify.PartitionLeaders;
@@ -183,19 +184,21 @@ class TwinTest {
     @RegisterExtension
     static final ClusterExtension TWIN =
         ClusterExtension.of(
-            Twin.of(
-                cluster("orders")
-                    .kraft(3)
-                    .kafka(
-                        kafka ->
-                            kafka
-                                .brokers(1)
-                                .storage(persistent("100Gi"))
-                                .topic("payments")
-                                .topic("salaries"))
-                    .mesh(Istio.istio())
-                    .secured(security -> security.user("billing", user -> user.produce("payments")))
-                    .build()));
+                Twin.of(
+                    cluster("orders")
+                        .kraft(3)
+                        .kafka(
+                            kafka ->
+                                kafka
+                                    .brokers(1)
+                                    .storage(persistent("100Gi"))
+                                    .topic("payments")
+                                    .topic("salaries"))
+                        .mesh(Istio.istio())
+                        .secured(
+                            security -> security.user("billing", user -> user.produce("payments")))
+                        .build()))
+            .sharedBy(Sharing.CLASS);
 
     @Test
     void hasPermissionsOfOriginal(Deployment twin) throws Exception {

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +52,8 @@ class SuitesTest {
   }
 
   private static void runInParallel(int suites) throws Exception {
+    // An earlier test class may have a cluster that is shared for the session.
+    Set<ProcessHandle> others = ProcessHandle.current().descendants().collect(Collectors.toSet());
     ExecutorService threads = Executors.newFixedThreadPool(suites);
     try {
       List<Future<TestExecutionSummary>> running = new ArrayList<>();
@@ -65,7 +68,7 @@ class SuitesTest {
       threads.shutdown();
     }
     assertThat(ADDRESSES).hasSize(suites);
-    assertThat(ProcessHandle.current().descendants())
+    assertThat(ProcessHandle.current().descendants().filter(process -> !others.contains(process)))
         .allSatisfy(
             // The end of a killed process may be reported with a short delay.
             process ->

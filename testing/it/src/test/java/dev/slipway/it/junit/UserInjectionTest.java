@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.As;
 import dev.slipway.junit5.ClusterExtension;
+import dev.slipway.junit5.Sharing;
 import java.util.List;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -20,15 +21,16 @@ class UserInjectionTest {
   @RegisterExtension
   static final ClusterExtension CLUSTER =
       ClusterExtension.of(
-          cluster("users")
-              .kraft(1)
-              .kafka(kafka -> kafka.brokers(1).topic("payments"))
-              .secured(
-                  security ->
-                      security
-                          .user("checkout", user -> user.produce("payments"))
-                          .user("ledger", user -> user.consume("payments").group("ledger-*")))
-              .build());
+              cluster("users")
+                  .kraft(1)
+                  .kafka(kafka -> kafka.brokers(1).topic("payments"))
+                  .secured(
+                      security ->
+                          security
+                              .user("checkout", user -> user.produce("payments"))
+                              .user("ledger", user -> user.consume("payments").group("ledger-*")))
+                  .build())
+          .sharedBy(Sharing.CLASS);
 
   @Test
   void connectsClientsWithThePermissionsOfTheirUser(
