@@ -26,8 +26,6 @@ import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.core.problem.ProblemCode;
-import dev.slipway.core.problem.Severity;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
@@ -66,12 +64,13 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
   private final Map<Integer, PlainForwarder> servers = new HashMap<>();
 
   private final Map<Endpoint, PlainForwarder> existing = new HashMap<>();
-  private final Map<PodPort, PlainForwarder> forwarded = new HashMap<>();
+  private final ForwardedPorts forwarded;
   private boolean closed;
 
   public KubernetesAccess(TargetContext target, ClusterPlan plan) {
     this.target = target;
     this.plan = plan;
+    this.forwarded = new ForwardedPorts(target.client(), plan.name());
   }
 
   /** Returns the plan of the cluster that this object connects to. */
@@ -102,9 +101,8 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
 
   @Override
   public Endpoint broker(int id, ListenerPlan listener) {
-    return forwarded(
+    return forwarded.open(
         new PodPort(plan.broker(id).name(), listener.port()),
-        0,
         PodNames.namespace(plan, NodeRole.BROKER));
   }
 
@@ -159,9 +157,8 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
         .findFirst()
         .map(
             node ->
-                forwarded(
+                forwarded.open(
                     new PodPort(node.name(), voter.door().port()),
-                    0,
                     PodNames.namespace(plan, NodeRole.BROKER)));
   }
 
@@ -218,9 +215,8 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     int port = metrics.endpoint().port();
     if (PodNames.nodes(plan).contains(metrics.name())) {
       return Optional.of(
-          forwarded(
+          forwarded.open(
               new PodPort(metrics.name(), port),
-              0,
               plan.workloadOf(metrics.name()).identity().namespace()));
     }
     Optional<CompanionPlan> workload =
@@ -247,25 +243,12 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
           .findFirst()
           .map(
               pod ->
-                  forwarded(
+                  forwarded.open(
                       new PodPort(pod.getMetadata().getName(), workload.port().number()),
-                      0,
                       namespace));
     } catch (KubernetesClientException e) {
       throw new IOException("its pod can't be looked up: " + e.getMessage(), e);
     }
-  }
-
-  private synchronized Endpoint forwarded(PodPort port, int here, String namespace) {
-    return forwarded
-        .computeIfAbsent(
-            port,
-            unopened -> {
-              requireOpen();
-              return PlainForwarder.open(
-                  port, here, PortForwardDialer.of(target.client(), namespace));
-            })
-        .endpoint();
   }
 
   @Override
@@ -278,29 +261,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
               exposedPort.name().equals(EntrancePlan.JMX) ? plan.brokers().get(0).id() : 0)
           .read();
     }
-    List<Endpoint> here = new ArrayList<>();
-    for (EntrancePlan.Gate podPort : exposedPort.gates()) {
-      here.add(forwarded(exposedPort, podPort));
-    }
-    return here;
-  }
-
-  /**
-   * Forwards a pod's port, preferably to the requested local port. If another process uses that
-   * port, such as another deployment of this cluster, a free one is taken instead, except for JMX.
-   */
-  private Endpoint forwarded(EntrancePlan exposedPort, EntrancePlan.Gate podPort) {
-    PodPort port = new PodPort(podPort.pod(), podPort.port());
-    String namespace = exposedPort.of().identity().namespace();
-    try {
-      return forwarded(port, podPort.dialled().orElse(0), namespace);
-    } catch (PortsInUseException e) {
-      if (exposedPort.name().equals(EntrancePlan.JMX)) {
-        // JMX clients get this port number from the server, so it can't be replaced.
-        throw e;
-      }
-      return forwarded(port, 0, namespace);
-    }
+    return forwarded.open(exposedPort);
   }
 
   /** Returns the part that follows the namespace and {@code svc} in the host names of all nodes. */
@@ -404,33 +365,19 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
           e.ports()
               .forEach(
                   port ->
-                      taken.add(taken("listeners[" + listener.name() + "].exposure.from", port)));
+                      taken.add(
+                          ForwardedPorts.taken(
+                              "listeners[" + listener.name() + "].exposure.from", port)));
         }
       }
     }
     for (EntrancePlan exposedPort : plan.entrances()) {
       if (exposedPort.needs().forwarded()) {
-        open(exposedPort, taken);
+        taken.addAll(forwarded.openNamed(exposedPort));
       }
     }
     if (!taken.isEmpty()) {
       throw new InvalidPlanException(plan.name(), plan.target(), taken);
-    }
-  }
-
-  private void open(EntrancePlan exposedPort, List<Problem> taken) {
-    for (EntrancePlan.Gate podPort : exposedPort.gates()) {
-      if (podPort.dialled().isPresent()) {
-        try {
-          forwarded(
-              new PodPort(podPort.pod(), podPort.port()),
-              podPort.dialled().getAsInt(),
-              exposedPort.of().identity().namespace());
-        } catch (PortsInUseException e) {
-          e.ports()
-              .forEach(port -> taken.add(taken("exposure of " + podPort.pod() + ".from", port)));
-        }
-      }
     }
   }
 
@@ -447,17 +394,6 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
       }
     }
     return ports;
-  }
-
-  private static Problem taken(String place, int port) {
-    return new Problem(
-        ProblemCode.PORT_TAKEN,
-        Severity.ERROR,
-        place,
-        Integer.toString(port),
-        "a port that is free on this computer",
-        "use another port, leave it out, or close what uses it, such as an open deployment of"
-            + " this cluster");
   }
 
   private BrokerForwarder open(ListenerPlan listener, Map<Integer, Integer> ports) {
@@ -491,11 +427,10 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     servers.values().forEach(PlainForwarder::close);
 
     existing.values().forEach(PlainForwarder::close);
-    forwarded.values().forEach(PlainForwarder::close);
+    forwarded.close();
     listeners.clear();
     servers.clear();
 
     existing.clear();
-    forwarded.clear();
   }
 }
