@@ -9,6 +9,7 @@ import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.image.DataValidation;
+import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Collection;
 import java.util.List;
@@ -60,7 +61,7 @@ final class LostVolumes {
 
   private boolean isGone(String node) {
     return claims.stream()
-        .filter(claim -> claim.getMetadata().getName().endsWith("-" + node))
+        .filter(claim -> PodNames.isClaimOf(claim.getMetadata().getName(), node))
         .allMatch(
             claim -> claim.getStatus() != null && "Lost".equals(claim.getStatus().getPhase()));
   }

@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.internal.pods.PodCreationFailure;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodLog;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
+import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -106,7 +107,7 @@ public final class NodeDiagnosis {
                               .getUid()
                               .equals(event.getInvolvedObject().getUid());
                   case "PersistentVolumeClaim" ->
-                      event.getInvolvedObject().getName().endsWith("-" + node);
+                      PodNames.isClaimOf(event.getInvolvedObject().getName(), node);
                   case "StatefulSet" ->
                       pod.isEmpty() && set.equals(event.getInvolvedObject().getName());
                   default -> false;

@@ -5,6 +5,7 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.image.DataValidation;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -51,7 +52,7 @@ public final class FirstStarts {
                 node ->
                     observed
                         .all(PersistentVolumeClaim.class)
-                        .anyMatch(claim -> claim.getMetadata().getName().endsWith("-" + node)))
+                        .anyMatch(claim -> PodNames.isClaimOf(claim.getMetadata().getName(), node)))
             .collect(Collectors.toSet());
     return Optional.of(kept).filter(names -> names.size() >= nodes.fewest());
   }

@@ -35,8 +35,6 @@ import java.util.stream.Stream;
  */
 public final class RetainedVolumeCheck {
   /** The beginning of the names of the claims with the data of nodes. */
-  private static final String DATA = "data-";
-
   private RetainedVolumeCheck() {}
 
   /**
@@ -81,7 +79,7 @@ public final class RetainedVolumeCheck {
     List<PersistentVolumeClaim> claims =
         observed
             .all(PersistentVolumeClaim.class)
-            .filter(claim -> claim.getMetadata().getName().startsWith(DATA))
+            .filter(claim -> claim.getMetadata().getName().startsWith(PodNames.DATA_CLAIM))
             .toList();
     for (PersistentVolumeClaim claim : claims) {
       ObjectMeta metadata = claim.getMetadata();
@@ -90,7 +88,7 @@ public final class RetainedVolumeCheck {
       for (WorkloadPlan nodes : rendered.plan().workloads()) {
         boolean isOwn =
             isOf(rendered, nodes.role(), metadata.getLabels())
-                || metadata.getName().matches(DATA + nodes.name() + "-\\d+")
+                || metadata.getName().matches(PodNames.DATA_CLAIM + nodes.name() + "-\\d+")
                 || (stored.isEmpty()
                     && NodeLayout.byDefault(spec.name(), nodes.role()).isIn(metadata.getLabels()));
         Optional<String> planned = DataLayout.of(spec, nodes.role());
@@ -185,7 +183,7 @@ public final class RetainedVolumeCheck {
         : claims(rendered, observed)
             .filter(claim -> isOf(rendered, NodeRole.BROKER, claim.getMetadata().getLabels()))
             .map(claim -> claim.getMetadata().getName())
-            .filter(claim -> nodes.stream().noneMatch(node -> claim.endsWith("-" + node)))
+            .filter(claim -> nodes.stream().noneMatch(node -> PodNames.isClaimOf(claim, node)))
             .sorted()
             .toList();
   }

@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Lists the names of a plan's pods and namespaces. A node and its pod have the same name. */
 public final class PodNames {
+  /** The text before the name of a node in the name of its claim. */
+  public static final String DATA_CLAIM = "data-";
+
   private PodNames() {}
 
   /** Returns the names of all nodes, in the order of the plan. */
@@ -35,5 +38,10 @@ public final class PodNames {
   /** Returns the namespace of the nodes with one role. */
   public static String namespace(ClusterPlan plan, NodeRole role) {
     return plan.workload(role).orElseThrow().identity().namespace();
+  }
+
+  /** Checks whether a claim is that of a node's data. */
+  public static boolean isClaimOf(String claim, String node) {
+    return claim.equals(DATA_CLAIM + node);
   }
 }
