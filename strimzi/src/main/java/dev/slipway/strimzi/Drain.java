@@ -41,8 +41,16 @@ record Drain(ClusterAdmin admin, ClusterPlan next, List<Integer> leaving, Progre
 
   /** Returns the moves that remain, or refuses the removal. */
   List<PartitionReplicas> moves(ReplicaAdmin replicas) {
+    return moves(next, leaving, replicas.racks(), replicas.partitions());
+  }
+
+  static List<PartitionReplicas> moves(
+      ClusterPlan next,
+      List<Integer> leaving,
+      Map<Integer, String> racks,
+      List<PartitionReplicas> partitions) {
     String context = Names.of(next.spec()).context() + "brokers " + leaving + " can't be removed: ";
-    Map<Integer, String> staying = new TreeMap<>(replicas.racks());
+    Map<Integer, String> staying = new TreeMap<>(racks);
     staying.keySet().removeAll(leaving);
     if (staying.size() < next.brokers().size()) {
       throw new ApplyException(
@@ -54,7 +62,7 @@ record Drain(ClusterAdmin admin, ClusterPlan next, List<Integer> leaving, Progre
               + next.brokerIds()
               + ")\n  fix: deploy again when they do");
     }
-    List<PartitionReplicas> partitions = replicas.partitions();
+
     Predicate<PartitionReplicas> mayLoseReplicas =
         partition -> partition.isOfKafka() || partition.isOfProbes();
     List<String> tooLarge =

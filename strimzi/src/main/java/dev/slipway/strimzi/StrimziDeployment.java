@@ -7,8 +7,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
-import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -126,24 +123,12 @@ public final class StrimziDeployment implements Deployment {
   }
 
   private ListenerPlan listenerOf(String user, List<ListenerPlan> preferred) {
-    UserPlan planned = SecurityPlan.user(plan, user);
-    Predicate<ListenerPlan> identifies = listener -> SecurityChecks.identifies(listener, planned);
-    return preferred.stream()
-        .filter(identifies)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "listener: "
-                        + preferred.get(0).name()
-                        + " (expected: one that accepts the credentials of "
-                        + user
-                        + ": "
-                        + plan.listeners().stream()
-                            .filter(identifies)
-                            .map(ListenerPlan::name)
-                            .toList()
-                        + ")"));
+    return ClientLogin.of(
+            plan,
+            user,
+            preferred,
+            (planned, listener) -> SecurityChecks.identifies(listener, planned))
+        .listener();
   }
 
   private Map<String, Object> fromHere(String user, ListenerPlan listener) {
@@ -236,23 +221,7 @@ public final class StrimziDeployment implements Deployment {
     plan.spec()
         .security()
         .ifPresent(security -> spec.security(security.toBuilder().deleteOtherUsers(true).build()));
-    return BackupProvider.load()
-        .restore(
-            new ClusterPlan(
-                spec.build(),
-                plan.target(),
-                plan.workloads(),
-                plan.quorum(),
-                plan.brokers(),
-                plan.listeners(),
-                plan.entrances(),
-                plan.topics(),
-                plan.traffic(),
-                plan.monitoring(),
-                plan.mesh(),
-                plan.notes(),
-                plan.warnings()),
-            clientSettings());
+    return BackupProvider.load().restore(Plans.withSpec(plan, spec.build()), clientSettings());
   }
 
   /**

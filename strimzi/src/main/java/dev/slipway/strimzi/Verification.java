@@ -1,7 +1,6 @@
 package dev.slipway.strimzi;
 
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.ProbeResult;
@@ -28,7 +27,8 @@ record Verification(TargetContext target, ClusterPlan plan, StrimziAccess access
 
   VerificationReport run(Duration limit) {
     TimeLimit time = TimeLimit.in(limit);
-    VerificationReport ofBrokers = target.verifier().verify(withoutQuorum(), access, limit);
+    VerificationReport ofBrokers =
+        target.verifier().verify(Plans.withoutQuorum(plan), access, limit);
     List<ProbeResult> results = new ArrayList<>(ofBrokers.results());
     results.add(operator());
     if (!plan.voters().isEmpty()) {
@@ -39,24 +39,6 @@ record Verification(TargetContext target, ClusterPlan plan, StrimziAccess access
       results.add(quorum);
     }
     return new VerificationReport(plan.name(), results, ofBrokers.notes(), time.elapsed());
-  }
-
-  /** Returns the plan without the nodes that admit no clients. */
-  private ClusterPlan withoutQuorum() {
-    return new ClusterPlan(
-        plan.spec(),
-        plan.target(),
-        List.of(),
-        new QuorumPlan.Kraft(List.of(), List.of(), plan.clusterId(), List.of()),
-        plan.brokers(),
-        plan.listeners(),
-        plan.entrances(),
-        plan.topics(),
-        plan.traffic(),
-        plan.monitoring(),
-        plan.mesh(),
-        plan.notes(),
-        plan.warnings());
   }
 
   private ProbeResult operator() {

@@ -2,6 +2,7 @@ package dev.slipway.strimzi;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.strimzi.Json.object;
 import static dev.slipway.strimzi.ReplayedOperator.condition;
 import static dev.slipway.strimzi.ReplayedOperator.ready;
@@ -12,13 +13,19 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.StrimziDefinitions;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -413,5 +420,94 @@ class ReplayApiServerTest {
     operator.conditions(operator.awaitChange(generation), ready());
 
     assertThat(deployment.join().plan().spec().labels()).containsKey("team");
+  }
+
+  @Test
+  void refusesBrokersBehindOneAddress() {
+    ClusterPlan plan =
+        StrimziPlanner.plan(
+            cluster("same")
+                .kraft()
+                .kafka(2)
+                .inExistingNamespace("default")
+                .expose(loadBalancerPerBroker())
+                .build(),
+            StrimziApi.V1,
+            Optional.empty(),
+            Optional.empty());
+    Names names = Names.of(plan.spec());
+    ListenerPlan listener =
+        plan.listeners().stream().filter(ListenerPlan::opensOutside).findAny().orElseThrow();
+    for (int id : plan.brokerIds()) {
+      Service service =
+          SERVER
+              .client()
+              .resource(
+                  new ServiceBuilder()
+                      .withNewMetadata()
+                      .withNamespace(names.namespace())
+                      .withName(names.service(listener.name(), listener.port(), id))
+                      .withLabels(names.selector())
+                      .endMetadata()
+                      .withNewSpec()
+                      .withType("LoadBalancer")
+                      .addNewPort()
+                      .withPort(listener.port())
+                      .endPort()
+                      .endSpec()
+                      .build())
+              .create();
+      SERVER
+          .client()
+          .resource(
+              service
+                  .edit()
+                  .editStatus()
+                  .editLoadBalancer()
+                  .addNewIngress()
+                  .withIp("192.0.2.1")
+                  .endIngress()
+                  .endLoadBalancer()
+                  .endStatus()
+                  .build())
+          .updateStatus();
+    }
+
+    assertThatThrownBy(new ExternalAddresses(SERVER.client(), plan)::requireDistinct)
+        .hasMessageContaining("192.0.2.1")
+        .hasMessageContaining("expected: a different one for each");
+  }
+
+  @Test
+  void givesUpOnPodThatKeepsCrashing() {
+    PodDiagnosis diagnosis = new PodDiagnosis(SERVER.client(), "default");
+
+    assertThat(diagnosis.hasFailed(crashed(1))).isFalse();
+    assertThat(diagnosis.hasFailed(crashed(3))).isTrue();
+    assertThat(diagnosis.of(crashed(3)).log())
+        .isEqualTo("kubectl logs -n default broker-0 -c kafka");
+  }
+
+  private static Pod crashed(int restarts) {
+    return new PodBuilder()
+        .withNewMetadata()
+        .withName("broker-0")
+        .withUid("1")
+        .endMetadata()
+        .withNewSpec()
+        .endSpec()
+        .withNewStatus()
+        .addNewContainerStatus()
+        .withName("kafka")
+        .withReady(false)
+        .withRestartCount(restarts)
+        .withNewState()
+        .withNewTerminated()
+        .withExitCode(1)
+        .endTerminated()
+        .endState()
+        .endContainerStatus()
+        .endStatus()
+        .build();
   }
 }

@@ -8,6 +8,8 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
@@ -40,11 +42,25 @@ public record ClientLogin(String user, ListenerPlan listener) {
    * @throws IllegalArgumentException if there is no such user or listener
    */
   public static ClientLogin of(ClusterPlan plan, String user, List<ListenerPlan> preferred) {
+    return of(plan, user, preferred, UserPlan::canUse);
+  }
+
+  /**
+   * Returns the login of a user at the first of these listeners that a rule allows.
+   *
+   * @throws IllegalArgumentException if there is no such user or listener
+   */
+  public static ClientLogin of(
+      ClusterPlan plan,
+      String user,
+      List<ListenerPlan> preferred,
+      BiPredicate<UserPlan, ListenerPlan> canUse) {
     UserPlan planned = SecurityPlan.user(plan, user);
+    Predicate<ListenerPlan> accepts = listener -> canUse.test(planned, listener);
     return new ClientLogin(
         user,
         preferred.stream()
-            .filter(planned::canUse)
+            .filter(accepts)
             .findFirst()
             .orElseThrow(
                 () ->
@@ -55,7 +71,7 @@ public record ClientLogin(String user, ListenerPlan listener) {
                             + user
                             + ": "
                             + plan.listeners().stream()
-                                .filter(planned::canUse)
+                                .filter(accepts)
                                 .map(ListenerPlan::name)
                                 .toList()
                             + ")")));
