@@ -18,6 +18,7 @@ import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
@@ -47,6 +50,10 @@ class CredentialsTest {
   private final String pem = company.issue("kafka", List.of("*.example.com", "fd00::1"));
 
   private static Credentials issue(Credentials existing, int days, String host) {
+    return issue(existing, days, Set.of(host));
+  }
+
+  private static Credentials issue(Credentials existing, int days, Set<String> hosts) {
     ClusterSpec spec =
         ClusterSpec.builder()
             .zookeeper(servers -> servers.servers(3))
@@ -57,7 +64,7 @@ class CredentialsTest {
             SecurityPlan.of(Planner.plan(spec, KubernetesFacts.builder().build())).orElseThrow(),
             existing,
             Instant.now().plus(Duration.ofDays(days)))
-        .run(listener -> Set.of(host), listener -> Optional.empty());
+        .run(listener -> hosts, listener -> Optional.empty());
   }
 
   private static Stream<String> changed(Credentials before, Credentials after) {
@@ -85,6 +92,30 @@ class CredentialsTest {
     assertThat(Pem.hosts(Pem.certificates(second.find("listener_client.pem").orElseThrow()).get(0)))
         .contains("10.0.0.1", "10.0.0.2");
     assertThat(second.toString()).doesNotContain("BEGIN");
+  }
+
+  @Test
+  void dropsFormerHostsBeforeCertificateIsTooLarge() {
+    Credentials credentials = Credentials.NONE;
+    for (int round = 0; round < 6; round++) {
+      credentials = issue(credentials, 0, addresses(round, 1_000));
+
+      X509Certificate issued =
+          Pem.certificates(credentials.find("listener_client.pem").orElseThrow()).get(0);
+      assertThat(Pem.hosts(issued)).containsAll(addresses(round, 1_000)).hasSizeLessThan(2_100);
+    }
+  }
+
+  @Test
+  void refusesMoreHostsThanClientsAccept() {
+    assertThatThrownBy(() -> issue(Credentials.NONE, 0, addresses(0, 5_000)))
+        .hasMessageContainingAll("listener_client.pem", "or Java clients refuse it", "fix: ");
+  }
+
+  private static Set<String> addresses(int network, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> "10." + network + "." + i / 250 + "." + i % 250)
+        .collect(Collectors.toSet());
   }
 
   @Test

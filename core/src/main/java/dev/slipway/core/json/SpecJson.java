@@ -1,6 +1,7 @@
 package dev.slipway.core.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -32,6 +33,9 @@ import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.SpecKind;
 import dev.slipway.core.model.ZooKeeperSpec;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +63,8 @@ import org.jspecify.annotations.Nullable;
 public final class SpecJson {
   /** The version of the document format. */
   public static final String API_VERSION = "slipway.dev/v1";
+
+  private static final int MOST_TOKENS = 1_500_000;
 
   private final SpecTypeRegistry kinds;
   private final JsonMapper mapper;
@@ -122,6 +128,29 @@ public final class SpecJson {
     }
   }
 
+  /** Refuses a document before its tree fills the heap. */
+  private void requireFewTokens(String document) {
+    if (document.length() <= MOST_TOKENS) {
+      return;
+    }
+    int tokens = 0;
+    try (Reader text = new StringReader(document);
+        JsonParser parser = mapper.createParser(text)) {
+      var unused = text.skip(document.startsWith("\uFEFF") ? 1 : 0);
+      while (tokens <= MOST_TOKENS && parser.nextToken() != null) {
+        tokens++;
+      }
+    } catch (IOException reportedWhenItIsRead) {
+      return;
+    }
+    if (tokens > MOST_TOKENS) {
+      throw new MalformedSpecException(
+          "$",
+          "a document of " + document.length() + " characters",
+          "at most " + MOST_TOKENS + " names, values and brackets; deploy several clusters");
+    }
+  }
+
   private void requireKind(String place, Optional<ExposureSpec> exposure) {
     exposure.ifPresent(asked -> requireKind(place, ExposureSpec.class, asked.kind(), asked));
   }
@@ -144,6 +173,7 @@ public final class SpecJson {
    *     unknown properties, values of a wrong type or invalid values
    */
   public ClusterSpec read(String document) {
+    requireFewTokens(document);
     JsonNode root = parse(document);
     Envelope.check(root);
     JsonNode spec = root.path("spec");

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -229,5 +230,14 @@ public final class ZooKeeperMetadata {
 
   SortedMap<String, String> znodes() {
     return znodes;
+  }
+
+  /** Returns the number of replicas of all partitions. */
+  public long replicas() {
+    LongAdder replicas = new LongAdder();
+    forEach(
+        TOPIC,
+        (path, topic) -> topic.path("partitions").forEach(brokers -> replicas.add(brokers.size())));
+    return replicas.sum();
   }
 }

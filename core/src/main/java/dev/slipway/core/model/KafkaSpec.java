@@ -98,6 +98,17 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
    */
   public abstract Optional<JmxSpec> jmx();
 
+  /**
+   * The label of Kubernetes nodes whose value is the {@code broker.rack} of the brokers on them.
+   * Kafka then places the replicas of new partitions in different racks, and consumers with a
+   * {@code client.rack} fetch from the replica in their own. Embedded brokers get the racks {@code
+   * zone-1} to {@code zone-3} in turn. If unspecified, brokers have no racks.
+   *
+   * @see <a href="https://kafka.apache.org/39/documentation.html#basic_ops_racks">Kafka: balancing
+   *     replicas across racks</a>
+   */
+  @Format(TextFormat.LABEL_KEY) public abstract Optional<String> rackLabel();
+
   /** The topics that are created before the cluster is reported as ready. If unspecified, none. */
   public abstract List<TopicSpec> topics();
 
@@ -133,7 +144,11 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
             .optional("image", image())
             .unless(DEFAULT_CLIENT_PORT, "clientPort", clientPort())
             .unless(DEFAULT_INTERNAL_PORT, "internalPort", internalPort());
-    return describe(text).optional("jmx", jmx()).list("topics", topics()).toString();
+    return describe(text)
+        .optional("rackLabel", rackLabel())
+        .optional("jmx", jmx())
+        .list("topics", topics())
+        .toString();
   }
 
   /** Builds {@link KafkaSpec}. */
@@ -153,6 +168,14 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
     /** Sets {@link KafkaSpec#jmx()}. */
     default Builder jmx(ExposureSpec exposure, String login) {
       return jmx(new JmxSpec(exposure, login));
+    }
+
+    /** Sets {@link KafkaSpec#rackLabel()}. */
+    Builder rackLabel(String label);
+
+    /** Sets {@link KafkaSpec#rackLabel()} to {@code topology.kubernetes.io/zone}. */
+    default Builder zonesAsRacks() {
+      return rackLabel(SpreadSpec.overZones(1).topologyKey());
     }
 
     /** Adds an element to {@link KafkaSpec#topics()}. */

@@ -29,7 +29,7 @@ public abstract sealed class NodeSpec permits VersionedSpec, KraftSpec {
     return PlacementSpec.unspecified();
   }
 
-  /** The labels, annotations and environment variables that are added to each pod. */
+  /** The options of each pod, such as labels, variables, further volumes and log levels. */
   @Value.Default
   public PodSpec pod() {
     return PodSpec.unspecified();

@@ -28,6 +28,9 @@ public abstract class PlacementSpec {
     return AntiAffinity.PREFERRED;
   }
 
+  /** The conditions that a Kubernetes node must all meet. If unspecified, none. */
+  public abstract List<NodeRequirement> nodeAffinity();
+
   /** The topology spread constraint. If unspecified, the scheduler's defaults apply. */
   public abstract Optional<SpreadSpec> spread();
 
@@ -63,6 +66,7 @@ public abstract class PlacementSpec {
     return SpecPrinter.of("PlacementSpec")
         .map("nodeSelector", nodeSelector())
         .unless(AntiAffinity.PREFERRED, "antiAffinity", antiAffinity())
+        .list("nodeAffinity", nodeAffinity())
         .optional("spread", spread())
         .list("tolerations", tolerations())
         .toString();
@@ -75,6 +79,9 @@ public abstract class PlacementSpec {
 
     /** Sets {@link PlacementSpec#antiAffinity()}. */
     Builder antiAffinity(AntiAffinity antiAffinity);
+
+    /** Adds an element to {@link PlacementSpec#nodeAffinity()}. */
+    Builder nodeAffinity(NodeRequirement requirement);
 
     /** Sets {@link PlacementSpec#spread()}. */
     Builder spread(SpreadSpec spread);

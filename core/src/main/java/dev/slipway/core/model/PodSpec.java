@@ -1,15 +1,16 @@
 package dev.slipway.core.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.immutables.value.Value;
 
-/**
- * The labels, annotations, environment variables and pull secrets that are added to the pods of one
- * kind of node.
- */
+/** The options of the pods of one kind of node. */
 @Value.Immutable
 @SpecStyle
 @JsonDeserialize(as = ImmutablePodSpec.class)
@@ -31,8 +32,65 @@ public abstract class PodSpec {
   /** The names of the Secrets that are used to pull images. If unspecified, none. */
   @Format(TextFormat.OBJECT_NAME) public abstract List<String> imagePullSecrets();
 
+  /** The environment variables with values from Secrets and ConfigMaps. If unspecified, none. */
+  public abstract List<VariableSpec> variables();
+
+  /** The further volumes of the server's container. If unspecified, none. */
+  public abstract List<MountSpec> mounts();
+
+  /**
+   * The time in which a server may shut down before it is killed. If unspecified, two minutes for
+   * brokers, and 30 seconds for other nodes.
+   */
+  public abstract Optional<Duration> gracePeriod();
+
+  /** The name of the PriorityClass. If unspecified, the default of the Kubernetes cluster. */
+  @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> priorityClass();
+
+  /**
+   * The id of the group of the server and its volumes. If unspecified, volumes have the {@linkplain
+   * LayoutSpec#userId() id of the user} as their group.
+   */
+  public abstract OptionalInt groupId();
+
+  /**
+   * The choice to leave user and group ids to the Kubernetes cluster, as OpenShift requires. If
+   * unspecified, pods have ids.
+   */
+  @Value.Default
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean withoutIds() {
+    return false;
+  }
+
+  /**
+   * The annotations that are added to the PersistentVolumeClaim of each pod. If unspecified, none.
+   */
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public abstract Map<String, String> claimAnnotations();
+
+  /**
+   * The levels of loggers, by their names, such as {@code DEBUG} for {@code
+   * kafka.authorizer.logger}. The root logger is named {@code root}. If unspecified, {@code INFO}.
+   */
+  @Format(keys = TextFormat.SETTING_NAME, value = TextFormat.QUANTITY) public abstract Map<String, String> logLevels();
+
+  /** The choice to log one JSON object in each line. If unspecified, the log is plain text. */
+  @Value.Default
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean jsonLogs() {
+    return false;
+  }
+
   @Value.Check
   PodSpec check() {
+    groupId().ifPresent(id -> Require.atLeast(0, "pod.groupId", id));
+    gracePeriod()
+        .filter(time -> time.toSeconds() < 1)
+        .ifPresent(
+            time -> {
+              throw new IllegalArgumentException(
+                  "pod.gracePeriod: " + time + " (expected: at least one second)");
+            });
     return SpecAttribute.normalize(this, ImmutablePodSpec.builder());
   }
 
@@ -62,6 +120,15 @@ public abstract class PodSpec {
         .map("annotations", annotations())
         .hidden("environment", environment())
         .list("imagePullSecrets", imagePullSecrets())
+        .list("variables", variables())
+        .list("mounts", mounts())
+        .optional("gracePeriod", gracePeriod())
+        .optional("priorityClass", priorityClass())
+        .optional("groupId", groupId().stream().boxed().findAny())
+        .unless(false, "withoutIds", withoutIds())
+        .map("claimAnnotations", claimAnnotations())
+        .map("logLevels", logLevels())
+        .unless(false, "jsonLogs", jsonLogs())
         .toString();
   }
 
@@ -78,6 +145,33 @@ public abstract class PodSpec {
 
     /** Adds an element to {@link PodSpec#imagePullSecrets()}. */
     Builder imagePullSecret(String name);
+
+    /** Adds an element to {@link PodSpec#variables()}. */
+    Builder variable(VariableSpec variable);
+
+    /** Adds an element to {@link PodSpec#mounts()}. */
+    Builder mount(MountSpec mount);
+
+    /** Sets {@link PodSpec#gracePeriod()}. */
+    Builder gracePeriod(Duration time);
+
+    /** Sets {@link PodSpec#priorityClass()}. */
+    Builder priorityClass(String name);
+
+    /** Sets {@link PodSpec#groupId()}. */
+    Builder groupId(int id);
+
+    /** Sets {@link PodSpec#withoutIds()}. */
+    Builder withoutIds(boolean withoutIds);
+
+    /** Adds an entry to {@link PodSpec#claimAnnotations()}. */
+    Builder claimAnnotation(String key, String value);
+
+    /** Adds an entry to {@link PodSpec#logLevels()}. */
+    Builder logLevel(String logger, String level);
+
+    /** Sets {@link PodSpec#jsonLogs()}. */
+    Builder jsonLogs(boolean jsonLogs);
 
     /** Builds the value. */
     @CheckReturnValue

@@ -13,19 +13,26 @@ public abstract class ResourcesSpec {
   ResourcesSpec() {}
 
   /**
-   * The maximum heap size of the JVM ({@code -Xmx}). If unspecified, half of {@link #memory()}. If
-   * that is unspecified too, the image decides on Kubernetes, with about 1 GiB in the official
-   * images, and an embedded cluster gets a heap according to its size.
+   * The maximum heap size of the JVM ({@code -Xmx}). If unspecified, half of {@link #memory()} or
+   * else of {@link #memoryRequest()}, but at most 5 GiB. If these are unspecified too, the image
+   * decides on Kubernetes, with about 1 GiB in the official images, and an embedded cluster gets a
+   * heap according to its size.
    */
   public abstract Optional<DataSize> heap();
 
-  /** The memory request and limit of the container. If unspecified, there is neither. */
+  /**
+   * The memory limit of the container, and its default request. If unspecified, there is no limit.
+   */
   public abstract Optional<DataSize> memory();
 
-  /**
-   * The CPU request of the container. If unspecified, there is none. There is never a CPU limit.
-   */
+  /** The memory request of the container. If unspecified, {@link #memory()}. */
+  public abstract Optional<DataSize> memoryRequest();
+
+  /** The CPU request of the container. If unspecified, there is none. */
   public abstract Optional<Cpu> cpu();
+
+  /** The CPU limit of the container. If unspecified, there is none. */
+  public abstract Optional<Cpu> cpuLimit();
 
   /** Returns a specification without any requirement. */
   public static ResourcesSpec unspecified() {
@@ -51,7 +58,9 @@ public abstract class ResourcesSpec {
     return SpecPrinter.of("ResourcesSpec")
         .optional("heap", heap())
         .optional("memory", memory())
+        .optional("memoryRequest", memoryRequest())
         .optional("cpu", cpu())
+        .optional("cpuLimit", cpuLimit())
         .toString();
   }
 
@@ -79,6 +88,22 @@ public abstract class ResourcesSpec {
     /** Sets {@link ResourcesSpec#cpu()} from a text such as {@code 500m}. */
     default Builder cpu(String cpu) {
       return cpu(Cpu.of(cpu));
+    }
+
+    /** Sets {@link ResourcesSpec#memoryRequest()}. */
+    Builder memoryRequest(DataSize memory);
+
+    /** Sets {@link ResourcesSpec#memoryRequest()} from a text such as {@code 2Gi}. */
+    default Builder memoryRequest(String memory) {
+      return memoryRequest(DataSize.of(memory));
+    }
+
+    /** Sets {@link ResourcesSpec#cpuLimit()}. */
+    Builder cpuLimit(Cpu cpu);
+
+    /** Sets {@link ResourcesSpec#cpuLimit()} from a text such as {@code 2}. */
+    default Builder cpuLimit(String cpu) {
+      return cpuLimit(Cpu.of(cpu));
     }
 
     /** Builds the value. */

@@ -1,5 +1,7 @@
 package dev.slipway.core.planning;
 
+import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
@@ -120,6 +122,9 @@ final class BrokerPlanner {
         .anyMatch(any -> any.advertised().source() == AddressSource.OWN_MACHINE)) {
       nodeAddress(config, userSettings);
     }
+    if (inputs.spec().kafka().rackLabel().isPresent()) {
+      racks(config, ordinal);
+    }
     config.defaults(defaults).target(ofTarget, inputs.facts().target()).user(userSettings);
     return file(config.settings(), endpoints);
   }
@@ -205,5 +210,20 @@ final class BrokerPlanner {
       joined.add(listener.listener() + "://" + address.apply(listener));
     }
     return joined.toString();
+  }
+
+  /** Adds the settings for racks. On Kubernetes, a broker gets its rack when it starts. */
+  private void racks(ConfigBuilder config, int ordinal) {
+    if (inputs.facts() instanceof LoopbackFacts) {
+      config.topology(
+          Racks.SETTING, Racks.ofEmbedded(inputs.spec().kafka(), ordinal), "in place of a zone");
+    }
+    config.defaults(
+        List.of(
+            new PlannedSetting(
+                Racks.SELECTOR,
+                Racks.NEAREST,
+                PlannedSetting.Origin.DEFAULT,
+                "consumers can fetch from their own rack")));
   }
 }

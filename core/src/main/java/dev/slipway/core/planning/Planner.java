@@ -16,6 +16,7 @@ import dev.slipway.core.planning.internal.address.AddressScheme;
 import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.check.Checks;
 import dev.slipway.core.planning.internal.check.FeatureChecks;
+import dev.slipway.core.planning.internal.check.LimitChecks;
 import dev.slipway.core.planning.internal.check.SecurityChecks;
 import dev.slipway.core.planning.internal.check.VersionChecks;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -40,6 +41,7 @@ public final class Planner {
    * @throws InvalidPlanException if the specification has errors; it contains all problems
    */
   public static ClusterPlan plan(ClusterSpec spec, TargetFacts facts) {
+    LimitChecks.require(spec, facts.target());
     Draft draft = Draft.of(spec, facts);
     draft.problems.throwIfErrors(spec.name(), facts.target());
     return draft.plan();

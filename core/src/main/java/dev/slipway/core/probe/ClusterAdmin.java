@@ -72,6 +72,23 @@ public interface ClusterAdmin extends AutoCloseable {
   Optional<String> whyNotRestart(int broker);
 
   /**
+   * Returns what a broker has yet to copy; empty if that is unknown, or the broker isn't
+   * registered.
+   */
+  default Optional<Backlog> backlog(int broker) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the number of partitions of those topics that exist.
+   *
+   * @throws IllegalStateException if the brokers don't respond
+   */
+  default Map<String, Integer> partitionCounts(Collection<String> topics) {
+    return Map.of();
+  }
+
+  /**
    * Returns the id of the active controller; empty if there is none at the moment.
    *
    * @throws IllegalStateException if the brokers don't respond; the message has the reason
@@ -255,6 +272,23 @@ public interface ClusterAdmin extends AutoCloseable {
     static Factory load() {
       return ProviderSearch.of(Factory.class)
           .first("administration of brokers", "dev.slipway:slipway-verify");
+    }
+  }
+
+  /**
+   * The replicas of a broker that are not in sync.
+   *
+   * @param replicas their number
+   * @param bytes the size by which they are smaller than their leaders
+   */
+  record Backlog(int replicas, long bytes) {
+    @Override
+    public String toString() {
+      return replicas
+          + (replicas == 1 ? " replica" : " replicas")
+          + " and "
+          + ((bytes + (1 << 20) - 1) >> 20)
+          + " MiB to catch up";
     }
   }
 }

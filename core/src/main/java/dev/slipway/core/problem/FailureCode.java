@@ -51,6 +51,8 @@ public enum FailureCode {
   VERIFICATION_FAILED,
   /** A backup or a restore has failed. */
   BACKUP_FAILED,
+  /** Changes that differ from those that were approved. */
+  NOT_APPROVED,
   /** A plug-in has failed for a reason of its own. */
   OTHER
 }

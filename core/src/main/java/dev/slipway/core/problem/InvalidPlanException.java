@@ -1,7 +1,7 @@
 package dev.slipway.core.problem;
 
+import dev.slipway.core.internal.text.ShortList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * An exception for specifications that can't be planned. It contains all problems of the
@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
  */
 public final class InvalidPlanException extends ProvisioningException {
   private static final long serialVersionUID = 1L;
+  private static final int MOST_NAMED = 30;
 
   private final transient List<Problem> problems;
 
@@ -21,8 +22,8 @@ public final class InvalidPlanException extends ProvisioningException {
             + target
             + "' ("
             + (problems.size() == 1 ? "1 problem" : problems.size() + " problems")
-            + ")\n"
-            + problems.stream().map(problem -> "  - " + problem).collect(Collectors.joining("\n")));
+            + ")"
+            + ShortList.lines("\n  - ", problems, MOST_NAMED));
     this.problems = List.copyOf(problems);
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.core.problem;
 
+import dev.slipway.core.internal.text.ShortList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  */
 public final class NotReadyException extends ProvisioningException {
   private static final long serialVersionUID = 1L;
+  private static final int MOST_NAMED = 10;
 
   private final transient List<NodeFailure> failures;
   private final FailureCode code;
@@ -28,8 +30,7 @@ public final class NotReadyException extends ProvisioningException {
 
   /** Creates an exception with the kind of failure. */
   public NotReadyException(FailureCode code, String what, List<NodeFailure> failures) {
-    super(
-        what + failures.stream().map(failure -> "\n  - " + failure).collect(Collectors.joining()));
+    super(what + ShortList.lines("\n  - ", failures, MOST_NAMED));
     this.failures = List.copyOf(failures);
     this.code = Thread.currentThread().isInterrupted() ? FailureCode.INTERRUPTED : code;
   }

@@ -189,7 +189,17 @@ public enum ProblemCode {
   /** A layout with ids, names, ports or labels that the nodes can't have. */
   LAYOUT_INVALID("PLAN-110", "Layout is invalid"),
   /** Another layout than that of the existing nodes. */
-  LAYOUT_CHANGED("PLAN-111", "Layout can't change");
+  LAYOUT_CHANGED("PLAN-111", "Layout can't change"),
+  /**
+   * More topics, partitions or users than a specification can have, or more data than an object
+   * holds.
+   */
+  ABOVE_LIMIT("PLAN-120", "Specification is too large"),
+
+  /** Brokers that are spread over zones which Kafka doesn't know. */
+  ZONES_WITHOUT_RACKS("PLAN-121", "Zones without racks"),
+  /** Options of pods that contradict each other or those of Slipway. */
+  POD_OPTION("PLAN-122", "Option of pods is invalid");
 
   private final String id;
   private final String title;

@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record PartitionReplicas(String topic, int partition, List<Integer> brokers, long bytes) {
   /** Kafka's internal topics, each with the broker setting for its number of replicas. */
-  static final Map<String, String> OF_KAFKA =
+  public static final Map<String, String> OF_KAFKA =
       Map.of(
           "__consumer_offsets",
           "offsets.topic.replication.factor",

@@ -202,6 +202,7 @@ public final class ReplicaSpread {
       List<PartitionReplicas> partitions, Map<Integer, String> racks) {
     ReplicaSpread spread = new ReplicaSpread(partitions, racks);
     spread.partitions.replaceAll(spread::settled);
+    spread.partitions.replaceAll(spread::overRacks);
     while (spread.moveOne()) {}
     while (spread.moveOneLeader()) {}
     return spread.changedFrom(partitions);
@@ -271,5 +272,31 @@ public final class ReplicaSpread {
     count(partition, -1);
     count(changed, 1);
     partitions.set(partitions.indexOf(partition), changed);
+  }
+
+  /** Replaces replicas that share a rack, as long as another rack has fewer. The leader stays. */
+  private PartitionReplicas overRacks(PartitionReplicas partition) {
+    List<Integer> brokers = new ArrayList<>(partition.brokers());
+    count(partition, -1);
+    for (int index = brokers.size() - 1; index > 0; index--) {
+      List<Integer> others = new ArrayList<>(brokers);
+      int shared = sharing(others.remove(index), others);
+      Optional<Integer> better =
+          shared == 0
+              ? Optional.empty()
+              : racks.keySet().stream()
+                  .filter(
+                      broker ->
+                          !brokers.contains(broker)
+                              && !racks.getOrDefault(broker, "").isEmpty()
+                              && sharing(broker, others) < shared)
+                  .min(fewest(broker -> sharing(broker, others), held));
+      if (better.isPresent()) {
+        brokers.set(index, better.get());
+      }
+    }
+    PartitionReplicas spread = partition.on(brokers);
+    count(spread, 1);
+    return spread;
   }
 }

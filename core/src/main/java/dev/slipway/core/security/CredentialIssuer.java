@@ -7,12 +7,15 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.Pem;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.target.CertificateAuthority;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,6 +40,15 @@ public final class CredentialIssuer {
   static final String CLUSTER = "cluster";
   static final String CLIENTS = "clients";
   private static final int PASSWORD_BYTES = 24;
+
+  /** The room for hosts in a certificate. The JDK ends a handshake at a message of 32 KiB. */
+  private static final int HOST_BYTES = 28 * 1024;
+
+  /**
+   * The size up to which a certificate keeps the hosts of the former one, which clients may still
+   * use.
+   */
+  private static final int FORMER_HOST_BYTES = 8 * 1024;
 
   private final SecurityPlan plan;
   private final Credentials existing;
@@ -182,7 +194,26 @@ public final class CredentialIssuer {
                 pem -> !now.equals(Instant.MAX) && isIssuedBy(kind, pem) && !isDue(leaf(pem), now));
     Set<String> all = new TreeSet<>(hosts);
     // Brokers advertise their former addresses until they restart.
-    valid.ifPresent(pem -> all.addAll(Pem.hosts(leaf(pem))));
+    valid
+        .map(pem -> Pem.hosts(leaf(pem)))
+        .filter(
+            former -> size(former) <= FORMER_HOST_BYTES && size(former) + size(hosts) <= HOST_BYTES)
+        .ifPresent(all::addAll);
+    if (size(all) > HOST_BYTES) {
+      throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
+          "Cluster '"
+              + plan.cluster().name()
+              + "': the certificate "
+              + file
+              + " would have "
+              + all.size()
+              + " hosts in "
+              + size(all)
+              + " bytes (expected: at most "
+              + HOST_BYTES
+              + ", or Java clients refuse it)\n  fix: limit the brokers to fewer Kubernetes nodes by placement(...), or use another exposure");
+    }
     files.put(
         file,
         valid
@@ -213,5 +244,13 @@ public final class CredentialIssuer {
 
   static X509Certificate leaf(String pem) {
     return Pem.certificates(pem).get(0);
+  }
+
+  /** Returns the size of hosts in a certificate, where an address is binary. */
+  private static int size(Collection<String> hosts) {
+    return hosts.stream()
+        .mapToInt(
+            host -> 2 + (host.contains(":") ? 16 : host.matches("[0-9.]+") ? 4 : host.length() + 1))
+        .sum();
   }
 }

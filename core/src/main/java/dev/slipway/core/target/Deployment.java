@@ -3,6 +3,7 @@ package dev.slipway.core.target;
 import dev.slipway.core.backup.Backup;
 import dev.slipway.core.backup.BackupProvider;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ControllerPlan;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 
 /** A running cluster. It is safe for use by several threads. */
 public interface Deployment extends AutoCloseable {
@@ -238,6 +240,25 @@ public interface Deployment extends AutoCloseable {
    */
   default ClusterNode broker(int id) {
     return NodeSearch.in(nodes(), NodeRole.BROKER, id);
+  }
+
+  /**
+   * Returns the brokers of a rack, so that a test can stop a whole zone.
+   *
+   * @param rack their {@code broker.rack}, such as {@code zone-1}
+   * @throws IllegalArgumentException if no broker has this rack
+   */
+  default List<ClusterNode> brokersInRack(String rack) {
+    Map<Integer, String> racks = new TreeMap<>();
+    plan()
+        .brokers()
+        .forEach(
+            broker ->
+                broker
+                    .config()
+                    .value(Racks.SETTING)
+                    .ifPresent(value -> racks.put(broker.id(), value)));
+    return Racks.brokers(racks, rack).stream().map(this::broker).toList();
   }
 
   /**

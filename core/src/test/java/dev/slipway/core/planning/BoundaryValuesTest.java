@@ -146,7 +146,12 @@ class BoundaryValuesTest {
   @CsvSource({"3,''", "4,SPREAD_ABOVE_NODES"})
   void reportsMoreZonesThanBrokers(int zones, String code) {
     assertThat(
-            codes(kafka(k -> k.brokers(3).placement(p -> p.spread(SpreadSpec.overZones(zones))))))
+            codes(
+                kafka(
+                    k ->
+                        k.brokers(3)
+                            .zonesAsRacks()
+                            .placement(p -> p.spread(SpreadSpec.overZones(zones))))))
         .isEqualTo(listOf(code));
   }
 

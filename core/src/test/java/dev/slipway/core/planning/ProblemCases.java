@@ -34,6 +34,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MonitoringSpec;
+import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.model.Secrets;
@@ -43,6 +44,7 @@ import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.Toleration;
 import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.model.VariableSpec;
 import dev.slipway.core.planning.Samples.StubExposure;
 import dev.slipway.core.problem.ProblemCode;
 import java.time.Duration;
@@ -110,6 +112,51 @@ final class ProblemCases {
                 k.brokers(3).storage(StorageSpec.persistent("1Gi")).resources(r -> r.memory("2Gi")),
             c -> {}));
 
+    add(
+        "a billion partitions",
+        ProblemCode.ABOVE_LIMIT,
+        kafka(k -> k.brokers(3).topic("orders", topic -> topic.partitions(1_000_000_000))));
+    add(
+        "zones without racks",
+        ProblemCode.ZONES_WITHOUT_RACKS,
+        kafka(k -> k.brokers(6).placement(p -> p.spread(SpreadSpec.overZones(3)))));
+    add(
+        "one rack beside those of the nodes",
+        ProblemCode.SETTING_OWNED,
+        kafka(k -> k.brokers(3).zonesAsRacks().setting("broker.rack", "a")));
+    add(
+        "request above the limit",
+        ProblemCode.POD_OPTION,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .resources(r -> r.memory("1Gi").memoryRequest("2Gi").cpu("2").cpuLimit("1"))));
+    add(
+        "mounts that hide folders",
+        ProblemCode.POD_OPTION,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .pod(
+                        p ->
+                            p.mount(MountSpec.secret("keys", "/etc"))
+                                .mount(MountSpec.secret("/mnt/keys", "keys")))));
+    add(
+        "unknown log level",
+        ProblemCode.POD_OPTION,
+        kafka(k -> k.brokers(3).pod(p -> p.logLevel("root", "LOUD").logLevel("a=b", "INFO"))));
+    add(
+        "variable of Slipway from a Secret",
+        ProblemCode.POD_OPTION,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .pod(
+                        p -> p.variable(VariableSpec.fromSecret("KAFKA_OPTS", "jvm", "options")))));
+    add(
+        "a group without ids",
+        ProblemCode.POD_OPTION,
+        kafka(k -> k.brokers(3).pod(p -> p.withoutIds(true).groupId(5))));
     add("two servers", ProblemCode.SERVERS_EVEN, zookeeper(z -> z.servers(2)));
     add("four servers", ProblemCode.SERVERS_EVEN, zookeeper(z -> z.servers(4)));
     add("nine servers", ProblemCode.SERVERS_MANY, zookeeper(z -> z.servers(9)));

@@ -184,4 +184,25 @@ class ReplicaSpreadTest {
     String rack = brokers.getOrDefault(broker, "");
     return rack.isEmpty() ? "of " + broker : rack;
   }
+
+  @Test
+  void spreadsEveryPartitionOverAllRacks() {
+    Map<Integer, String> racks = brokers(9, 3);
+    Random random = new Random(1);
+    List<PartitionReplicas> existing = new ArrayList<>();
+    for (int number = 0; number < 200; number++) {
+      List<Integer> brokers = new ArrayList<>(racks.keySet());
+      Collections.shuffle(brokers, random);
+      existing.add(new PartitionReplicas("orders", number, brokers.subList(0, 2 + number % 3), 0));
+    }
+
+    ReplicaSpread.even(existing, racks).forEach(move -> existing.set(move.partition(), move));
+
+    assertThat(existing)
+        .allSatisfy(
+            partition ->
+                assertThat(partition.brokers().stream().map(racks::get).distinct())
+                    .hasSize(Math.min(3, 2 + partition.partition() % 3)));
+    assertThat(ReplicaSpread.even(existing, racks)).isEmpty();
+  }
 }

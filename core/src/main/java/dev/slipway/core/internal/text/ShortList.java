@@ -13,4 +13,10 @@ public final class ShortList {
         items.stream().limit(most).map(String::valueOf).collect(Collectors.joining(", "));
     return items.size() > most ? first + " and " + (items.size() - most) + " more" : first;
   }
+
+  /** Returns each of the first items after a prefix, and then the number of the others. */
+  public static String lines(String prefix, List<?> items, int most) {
+    return items.stream().limit(most).map(item -> prefix + item).collect(Collectors.joining())
+        + (items.size() > most ? prefix + "and " + (items.size() - most) + " more" : "");
+  }
 }

@@ -1,7 +1,12 @@
 /** Parts of messages. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.backup.*", "dev.slipway.strimzi.*", "dev.slipway.verify.*"})
+    consumers = {
+      "dev.slipway.backup.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.text;
 

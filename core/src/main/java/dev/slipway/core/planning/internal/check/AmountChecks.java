@@ -55,6 +55,7 @@ final class AmountChecks {
   private void memory(String place, ResourcesSpec resources, DataSize least) {
     String of = place + ".resources.";
     check(of + "memory", resources.memory(), least, MANY_GIBIBYTES_OF_MEMORY);
+    check(of + "memoryRequest", resources.memoryRequest(), least, MANY_GIBIBYTES_OF_MEMORY);
     check(of + "heap", resources.heap(), LEAST_PROCESS, MANY_GIBIBYTES_OF_MEMORY);
   }
 

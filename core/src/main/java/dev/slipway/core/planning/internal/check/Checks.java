@@ -23,7 +23,10 @@ public final class Checks {
     LayoutChecks.run(inputs, listeners, problems);
     PodMetadataChecks.run(inputs, problems);
     SizeChecks.run(inputs, problems);
+    LimitChecks.run(inputs.spec(), problems);
     AmountChecks.run(inputs, problems);
+    PodOptionChecks.run(inputs, problems);
+    RackChecks.run(inputs, problems);
     DurabilityChecks.run(inputs, problems);
     quorum.check(problems);
     MetadataModeChecks.run(inputs, problems);

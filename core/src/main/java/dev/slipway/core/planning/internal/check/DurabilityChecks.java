@@ -39,10 +39,10 @@ final class DurabilityChecks {
 
   private static void requests(String place, ResourcesSpec resources, ProblemList problems) {
     List<String> missing = new ArrayList<>();
-    if (resources.memory().isEmpty()) {
+    if (resources.memory().isEmpty() && resources.memoryRequest().isEmpty()) {
       missing.add("memory");
     }
-    if (resources.cpu().isEmpty()) {
+    if (resources.cpu().isEmpty() && resources.cpuLimit().isEmpty()) {
       missing.add("cpu");
     }
     if (!missing.isEmpty()) {

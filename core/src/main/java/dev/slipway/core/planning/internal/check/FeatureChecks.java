@@ -140,6 +140,19 @@ public final class FeatureChecks {
             cpu ->
                 requested.add(
                     new RequestedFeature(Feature.RESOURCES, place + ".resources.cpu", cpu)));
+    resources
+        .memoryRequest()
+        .ifPresent(
+            memory ->
+                requested.add(
+                    new RequestedFeature(
+                        Feature.RESOURCES, place + ".resources.memoryRequest", memory)));
+    resources
+        .cpuLimit()
+        .ifPresent(
+            cpu ->
+                requested.add(
+                    new RequestedFeature(Feature.RESOURCES, place + ".resources.cpuLimit", cpu)));
     add(requested, Feature.VOLUMES, place + ".storage", node.storage(), StorageSpec.ephemeral());
     add(
         requested,

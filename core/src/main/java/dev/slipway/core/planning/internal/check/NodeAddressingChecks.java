@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ListenerSpec;
@@ -129,7 +130,10 @@ final class NodeAddressingChecks {
     List<MachineFacts> ready =
         facts.machines().stream()
             .filter(node -> node.state() == MachineFacts.State.READY)
-            .filter(node -> node.bears(labels))
+            .filter(
+                node ->
+                    node.bears(labels)
+                        && NodeSelection.matches(inputs.spec().kafka().placement(), node.labels()))
             .toList();
     List<MachineFacts> fit =
         ready.stream()

@@ -21,6 +21,10 @@ public final class PodMetadataChecks {
             (role, nodes) -> {
               check(role.program() + ".pod.labels", nodes.pod().labels(), problems);
               check(role.program() + ".pod.annotations", nodes.pod().annotations(), problems);
+              check(
+                  role.program() + ".pod.claimAnnotations",
+                  nodes.pod().claimAnnotations(),
+                  problems);
             });
   }
 

@@ -1,7 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.model.DataSize;
-import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.ResourcesSpec;
@@ -32,18 +31,7 @@ public final class SizeChecks {
     switch (role) {
       case ZOOKEEPER -> QuorumChecks.servers(nodes, problems);
       case CONTROLLER -> QuorumChecks.controllers("kraft.controllers", nodes, problems);
-      case BROKER -> brokers(nodes.count(), problems);
-    }
-  }
-
-  private static void brokers(int brokers, ProblemList problems) {
-    if (brokers > KafkaSpec.MOST_BROKERS) {
-      problems.error(
-          ProblemCode.BROKERS_TOO_MANY,
-          "kafka.brokers",
-          brokers,
-          "<= " + KafkaSpec.MOST_BROKERS + ", one on each node of the largest Kubernetes cluster",
-          "deploy several clusters");
+      case BROKER -> {}
     }
   }
 
