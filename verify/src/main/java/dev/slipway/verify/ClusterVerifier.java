@@ -94,6 +94,10 @@ public final class ClusterVerifier implements Verifier {
               .forEach(door -> whoAnswers(BrokerAddresses.of(plan, door), tasks, settled));
         }
       }
+      if (plan.spec().kafka().rackLabel().isPresent() && !permitted.isEmpty()) {
+        tasks.begin(
+            RackProbe.NAME, "kafka", () -> new RackProbe(admins.of(permitted.get(0))).run());
+      }
       if (plan.usesKraft(NodeRole.BROKER) && !permitted.isEmpty()) {
         tasks.begin(
             TopicSettingsProbe.NAME,

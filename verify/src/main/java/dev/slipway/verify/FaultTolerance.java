@@ -4,6 +4,7 @@ import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.verify.internal.admin.TopicMinimums;
+import dev.slipway.verify.internal.admin.TopicReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,9 +42,7 @@ final class FaultTolerance {
           new TreeSet<>(
               answer(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
       names.remove(ClusterPlan.PROBE_TOPIC);
-      return note(
-          answer(admin.describeTopics(names).allTopicNames()).values(),
-          TopicMinimums.inForce(admin, names));
+      return note(TopicReader.describe(admin, names).values(), TopicMinimums.inForce(admin, names));
     } catch (ExecutionException | TimeoutException reportedByTheProbes) {
       return Optional.empty();
     }

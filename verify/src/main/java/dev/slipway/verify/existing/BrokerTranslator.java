@@ -128,8 +128,14 @@ final class BrokerTranslator {
     } else if (first != 0) {
       kafka.firstId(first);
     }
+    if (brokers.stream().allMatch(broker -> broker.rack().isPresent())) {
+      kafka.zonesAsRacks();
+    }
     brokers.forEach(
-        broker -> broker.rack().ifPresent(rack -> omissions.add("racks are left out", rack)));
+        broker ->
+            broker
+                .rack()
+                .ifPresent(rack -> omissions.add("the names of racks are left out", rack)));
     topics.forEach(kafka::topic);
     return kafka.build();
   }

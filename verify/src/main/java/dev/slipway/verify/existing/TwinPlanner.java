@@ -112,6 +112,7 @@ final class TwinPlanner {
     KafkaSpec.Builder twin =
         KafkaSpec.builder().brokers(brokers).version(version).settings(settings);
     topics.forEach(twin::topic);
+    kafka.rackLabel().ifPresent(twin::rackLabel);
     long size =
         topics.stream().mapToLong(TopicSpec::partitions).sum()
             + original.security().map(security -> AclPlan.of(security).size() / 10).orElse(0);

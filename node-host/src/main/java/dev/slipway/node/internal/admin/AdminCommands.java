@@ -40,7 +40,8 @@ public final class AdminCommands {
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
-  private static final int RECORDS_IN_REQUEST = 5_000;
+  private static final int RECORDS_IN_REQUEST = 1_000;
+  private static final int MOST_PROBLEMS = 10;
 
   private AdminCommands() {}
 
@@ -79,25 +80,13 @@ public final class AdminCommands {
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     List<NewTopic> topics = topics(file);
     try (Admin admin = admin(bootstrap, timeout)) {
-      Map<String, KafkaFuture<Void>> created = new HashMap<>();
-      batches(topics).forEach(batch -> created.putAll(admin.createTopics(batch).values()));
+      Deadline deadline = Deadline.in(timeout);
       List<String> problems = new ArrayList<>();
-      boolean mayPass = false;
-      for (NewTopic topic : topics) {
-        try {
-          requireNonNull(created.get(topic.name())).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-          if (e.getCause() instanceof TopicExistsException) {
-            checkPartitions(admin, topic, timeout, problems);
-          } else {
-            problems.add("topic '%s': %s".formatted(topic.name(), Reason.of(e)));
-            mayPass |= e.getCause() instanceof RetriableException;
-          }
-        }
+      for (List<NewTopic> batch : batches(topics)) {
+        create(admin, batch, deadline, timeout, problems);
       }
       if (!problems.isEmpty()) {
-        String message = String.join("; ", problems);
-        throw mayPass ? new IllegalStateException(message) : new RequestRefusedException(message);
+        throw new RequestRefusedException(named(problems));
       }
       awaitLeaders(admin, topics, timeout);
     }
@@ -119,6 +108,55 @@ public final class AdminCommands {
       }
     }
     admin.describeProducers(partitions).all().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Creates topics, and adds those that Kafka refuses to the problems. The request is repeated,
+   * since a busy controller of a cluster with ZooKeeper responds with a timeout while it goes on.
+   */
+  private static void create(
+      Admin admin,
+      List<NewTopic> topics,
+      Deadline deadline,
+      Duration timeout,
+      List<String> problems)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    List<NewTopic> missing = new ArrayList<>(topics);
+    while (!missing.isEmpty()) {
+      Map<String, KafkaFuture<Void>> responses = admin.createTopics(missing).values();
+      List<NewTopic> again = new ArrayList<>();
+      List<String> reasons = new ArrayList<>();
+      for (NewTopic topic : missing) {
+        try {
+          requireNonNull(responses.get(topic.name()))
+              .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+          String reason = "topic '%s': %s".formatted(topic.name(), Reason.of(e));
+          if (e.getCause() instanceof TopicExistsException) {
+            checkPartitions(admin, topic, timeout, problems);
+          } else if (e.getCause() instanceof RetriableException) {
+            again.add(topic);
+            reasons.add(reason);
+          } else {
+            problems.add(reason);
+          }
+        }
+      }
+      if (!again.isEmpty()) {
+        if (deadline.nanosLeft() <= 0) {
+          throw new IllegalStateException(named(reasons));
+        }
+        deadline.sleep(CHECK_INTERVAL);
+      }
+      missing = again;
+    }
+  }
+
+  private static String named(List<String> problems) {
+    int more = problems.size() - MOST_PROBLEMS;
+    return more > 0
+        ? String.join("; ", problems.subList(0, MOST_PROBLEMS)) + " and " + more + " more"
+        : String.join("; ", problems);
   }
 
   /** Divides topics, since controllers refuse a request that makes more than 10,000 records. */

@@ -1,9 +1,11 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.ClusterAdmin.Backlog;
 import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.probe.TimeLimit;
@@ -11,18 +13,21 @@ import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
+import dev.slipway.verify.internal.request.Batches;
 import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +42,6 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
@@ -54,6 +58,8 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   /** The time limit for a response to requests that are repeated. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final int MOST_PROBLEMS = 10;
 
   private final Admin admin;
   private final KafkaReplicaAdmin replicas;
@@ -88,7 +94,7 @@ public final class KafkaAdmin implements ClusterAdmin {
     TopicChanges changes = new TopicChanges(admin, replicas, topics, deadline);
     problems.addAll(changes.run(creation.there()));
     if (!problems.isEmpty()) {
-      String message = "topics are not as planned: " + problems;
+      String message = "topics are not as planned: [" + ShortList.of(problems, MOST_PROBLEMS) + "]";
       throw creation.wasRefused() || changes.wasRefused()
           ? new RequestRefusedException(message)
           : new IllegalStateException(message);
@@ -129,11 +135,20 @@ public final class KafkaAdmin implements ClusterAdmin {
   @Override
   public Optional<String> whyNotRestart(int broker) {
     try {
-      Collection<String> names =
-          answer(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
-      Map<String, TopicDescription> topics = answer(admin.describeTopics(names).allTopicNames());
-      Map<String, Integer> minimums = TopicMinimums.inForce(admin, topics.keySet());
-      for (TopicDescription topic : topics.values()) {
+      // The minimum matters only for topics that lack a replica on another broker.
+      List<TopicDescription> topics =
+          TopicReader.all(admin).stream()
+              .filter(
+                  topic ->
+                      topic.partitions().stream()
+                          .anyMatch(
+                              partition ->
+                                  reason(broker, topic.name(), partition, Integer.MAX_VALUE)
+                                      .isPresent()))
+              .toList();
+      Map<String, Integer> minimums =
+          TopicMinimums.inForce(admin, topics.stream().map(TopicDescription::name).toList());
+      for (TopicDescription topic : topics) {
         for (TopicPartitionInfo partition : topic.partitions()) {
           Optional<String> reason =
               reason(broker, topic.name(), partition, minimums.getOrDefault(topic.name(), 1));
@@ -164,6 +179,27 @@ public final class KafkaAdmin implements ClusterAdmin {
                 + " of "
                 + needed
                 + " replicas in sync");
+  }
+
+  @Override
+  public Optional<Backlog> backlog(int broker) {
+    try {
+      return new BacklogReader(admin).read(broker);
+    } catch (ExecutionException | TimeoutException unknown) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Map<String, Integer> partitionCounts(Collection<String> topics) {
+    try {
+      Set<String> there = new TreeSet<>(topics);
+      there.retainAll(answer(admin.listTopics().names()));
+      return TopicReader.describe(admin, there).values().stream()
+          .collect(Collectors.toMap(TopicDescription::name, topic -> topic.partitions().size()));
+    } catch (ExecutionException | TimeoutException e) {
+      throw failure(e);
+    }
   }
 
   @Override
@@ -296,17 +332,28 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public void forgetTopicSettings(Map<String, Set<String>> settings, Duration timeout) {
-    for (Map.Entry<String, Set<String>> topic : settings.entrySet()) {
-      Map<String, Optional<String>> deletions = new TreeMap<>();
-      topic.getValue().forEach(key -> deletions.put(key, Optional.empty()));
-      ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.getKey());
-      try {
-        wait(admin.incrementalAlterConfigs(Map.of(resource, changes(deletions))).all(), timeout);
-      } catch (ExecutionException | TimeoutException e) {
-        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-          throw KafkaErrors.failure("settings of topic " + topic.getKey() + " can't be deleted", e);
-        }
+    for (List<Map.Entry<String, Set<String>>> batch :
+        Batches.of(settings.entrySet(), topic -> topic.getValue().size())) {
+      Map<ConfigResource, Collection<AlterConfigOp>> all = new HashMap<>();
+      for (Map.Entry<String, Set<String>> topic : batch) {
+        Map<String, Optional<String>> deletions = new TreeMap<>();
+        topic.getValue().forEach(key -> deletions.put(key, Optional.empty()));
+        all.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.getKey()), changes(deletions));
       }
+      admin
+          .incrementalAlterConfigs(all)
+          .values()
+          .forEach(
+              (topic, response) -> {
+                try {
+                  wait(response, timeout);
+                } catch (ExecutionException | TimeoutException e) {
+                  if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                    throw KafkaErrors.failure(
+                        "settings of topic " + topic.name() + " can't be deleted", e);
+                  }
+                }
+              });
     }
   }
 

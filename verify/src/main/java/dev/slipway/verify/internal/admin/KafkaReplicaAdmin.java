@@ -4,6 +4,7 @@ import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
 
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
+import dev.slipway.verify.internal.request.Batches;
 import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -97,8 +98,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
         answer(admin.listPartitionReassignments().reassignments());
     Map<TopicPartition, Long> sizes = sizes();
     List<PartitionReplicas> partitions = new ArrayList<>();
-    for (TopicDescription topic :
-        new TreeMap<>(answer(admin.describeTopics(topics).allTopicNames())).values()) {
+    for (TopicDescription topic : TopicReader.describe(admin, topics).values()) {
       for (TopicPartitionInfo partition : topic.partitions()) {
         TopicPartition key = new TopicPartition(topic.name(), partition.partition());
         partitions.add(
@@ -200,6 +200,8 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
         }
         int now = moving.size() + waiting.size();
         if (now != reported) {
+          // The limit is that for the next partition, not for all.
+          deadline = Deadline.in(limit);
           left.accept(now);
           reported = now;
         }
@@ -251,10 +253,9 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
       throws ExecutionException, TimeoutException {
     Set<TopicPartition> keys =
         partitions.stream().map(KafkaReplicaAdmin::key).collect(Collectors.toSet());
-    if (!keys.isEmpty()) {
-      KafkaFuture<Map<TopicPartition, Optional<Throwable>>> elected =
-          admin.electLeaders(ElectionType.PREFERRED, keys).partitions();
-      answer(elected);
+    for (List<TopicPartition> batch : Batches.of(keys)) {
+      // A preferred leader that can't be elected yet is no failure: the response has its error.
+      answer(admin.electLeaders(ElectionType.PREFERRED, Set.copyOf(batch)).partitions());
     }
   }
 
@@ -286,11 +287,13 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
             .map(side -> side + ".replication.throttled." + what)
             .map(key -> new AlterConfigOp(new ConfigEntry(key, value.orElse("")), change))
             .toList();
-    Map<ConfigResource, Collection<AlterConfigOp>> all = new HashMap<>();
-    names.forEach(name -> all.put(new ConfigResource(type, name), changes));
     try {
-      for (KafkaFuture<Void> changed : admin.incrementalAlterConfigs(all).values().values()) {
-        unlessGone(changed);
+      for (List<String> batch : Batches.of(names, name -> changes.size())) {
+        Map<ConfigResource, Collection<AlterConfigOp>> all = new HashMap<>();
+        batch.forEach(name -> all.put(new ConfigResource(type, name), changes));
+        for (KafkaFuture<Void> changed : admin.incrementalAlterConfigs(all).values().values()) {
+          unlessGone(changed);
+        }
       }
     } catch (ExecutionException | TimeoutException e) {
       throw KafkaAdmin.failure(e);

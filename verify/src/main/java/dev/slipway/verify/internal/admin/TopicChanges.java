@@ -2,10 +2,12 @@ package dev.slipway.verify.internal.admin;
 
 import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
 
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
+import dev.slipway.verify.internal.request.Batches;
 import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.LeaderRequests;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -68,7 +71,7 @@ final class TopicChanges {
       grow(now);
       change(there);
     } catch (ExecutionException | TimeoutException e) {
-      refusals.add(there + ": " + KafkaErrors.seen(e));
+      refusals.add("[" + ShortList.of(there, 5) + "]: " + KafkaErrors.seen(e));
       wasRefused |= KafkaErrors.isRefusal(e);
     } catch (IllegalStateException | IllegalArgumentException e) {
       refusals.add("replicas: " + e.getMessage());
@@ -82,6 +85,7 @@ final class TopicChanges {
     Set<String> there = new TreeSet<>(answer(admin.listTopics().names()));
     there.retainAll(planned.keySet());
     Map<String, String> differences = new TreeMap<>();
+    BinaryOperator<String> both = (first, next) -> first + "; " + next;
     differingSettings(there)
         .forEach(
             (topic, settings) ->
@@ -95,13 +99,14 @@ final class TopicChanges {
     for (TopicDescription topic : describe(there).values()) {
       TopicPlan wanted = planned(topic.name());
       if (hasOtherCopies(topic, wanted)) {
-        differences.put(
-            topic.name(), "not all its partitions have " + wanted.replicas() + " replicas");
+        differences.merge(
+            topic.name(), "not all its partitions have " + wanted.replicas() + " replicas", both);
       }
       if (topic.partitions().size() != wanted.partitions()) {
-        differences.put(
+        differences.merge(
             topic.name(),
-            topic.partitions().size() + " partitions (expected: " + wanted.partitions() + ")");
+            topic.partitions().size() + " partitions (expected: " + wanted.partitions() + ")",
+            both);
       }
     }
     planned.keySet().stream()
@@ -118,7 +123,7 @@ final class TopicChanges {
       throws ExecutionException, TimeoutException {
     while (true) {
       try {
-        return answer(admin.describeTopics(topics).allTopicNames());
+        return TopicReader.describe(admin, topics);
       } catch (ExecutionException e) {
         if (!(e.getCause() instanceof RetriableException) || !deadline.again()) {
           throw e;
@@ -175,19 +180,20 @@ final class TopicChanges {
                 Collectors.toMap(
                     TopicDescription::name,
                     topic -> NewPartitions.increaseTo(planned(topic.name()).partitions())));
-    if (!more.isEmpty()) {
+    for (List<Map.Entry<String, NewPartitions>> batch :
+        Batches.of(more.entrySet(), topic -> topic.getValue().totalCount())) {
       for (Map.Entry<String, KafkaFuture<Void>> topic :
-          admin.createPartitions(more).values().entrySet()) {
+          admin.createPartitions(toMap(batch)).values().entrySet()) {
         grown(topic.getKey(), topic.getValue());
       }
       answer(
           LeaderRequests.send(
               admin,
-              more.entrySet().stream()
+              batch.stream()
                   .flatMap(
                       topic ->
-                          LeaderRequests.partitions(
-                              topic.getKey(), topic.getValue().totalCount()))));
+                          LeaderRequests.partitions(topic.getKey(), topic.getValue().totalCount())),
+              deadline.left()));
     }
   }
 
@@ -210,30 +216,27 @@ final class TopicChanges {
 
   private void change(List<String> there) throws ExecutionException, TimeoutException {
     Map<ConfigResource, Collection<AlterConfigOp>> changes = differingSettings(there);
-    if (!changes.isEmpty()) {
-      answer(admin.incrementalAlterConfigs(changes).all());
+    for (var batch : Batches.of(changes.entrySet(), topic -> topic.getValue().size())) {
+      answer(admin.incrementalAlterConfigs(toMap(batch)).all());
     }
+  }
+
+  private static <K, V> Map<K, V> toMap(List<Map.Entry<K, V>> entries) {
+    return entries.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   private Map<ConfigResource, Collection<AlterConfigOp>> differingSettings(Collection<String> there)
       throws ExecutionException, TimeoutException {
     Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-    List<ConfigResource> set =
-        there.stream()
-            .filter(topic -> !planned(topic).settings().isEmpty())
-            .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
-            .toList();
-    if (set.isEmpty()) {
-      return changes;
-    }
-    answer(admin.describeConfigs(set).all())
-        .forEach(
-            (topic, config) -> {
-              List<AlterConfigOp> differing = differing(planned(topic.name()), config);
-              if (!differing.isEmpty()) {
-                changes.put(topic, differing);
-              }
-            });
+    TopicReader.settings(
+        admin,
+        there.stream().filter(topic -> !planned(topic).settings().isEmpty()).toList(),
+        (topic, config) -> {
+          List<AlterConfigOp> differing = differing(planned(topic.name()), config);
+          if (!differing.isEmpty()) {
+            changes.put(topic, differing);
+          }
+        });
     return changes;
   }
 

@@ -1,11 +1,12 @@
 package dev.slipway.verify.internal.admin;
 
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.verify.internal.request.Batches;
 import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.LeaderRequests;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,7 @@ final class TopicCreation {
   private final List<TopicPlan> topics;
   private final Deadline deadline;
   private final Set<String> missing;
-  private final List<String> there = new ArrayList<>();
+  private final Set<String> there = new LinkedHashSet<>();
   private final Map<String, String> refusals = new LinkedHashMap<>();
 
   private boolean wasRefused;
@@ -42,8 +43,14 @@ final class TopicCreation {
   }
 
   void run() {
+    skipExisting();
     while (!missing.isEmpty()) {
-      request().forEach(this::complete);
+      for (List<TopicPlan> batch :
+          Batches.of(
+              topics.stream().filter(topic -> missing.contains(topic.name())).toList(),
+              topic -> 1 + topic.partitions() + topic.settings().size())) {
+        request(batch).forEach(this::complete);
+      }
       if (!missing.isEmpty() && !deadline.again()) {
         return;
       }
@@ -58,11 +65,14 @@ final class TopicCreation {
             .filter(topic -> !refusals.containsKey(topic.name()))
             .toList();
     try {
-      LeaderRequests.send(
-              admin,
-              created.stream()
-                  .flatMap(topic -> LeaderRequests.partitions(topic.name(), topic.partitions())))
-          .get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+      for (List<TopicPlan> batch : Batches.of(created, TopicPlan::partitions)) {
+        LeaderRequests.send(
+                admin,
+                batch.stream()
+                    .flatMap(topic -> LeaderRequests.partitions(topic.name(), topic.partitions())),
+                deadline.left())
+            .get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+      }
     } catch (ExecutionException e) {
       refusals.put("leaders of new topics", KafkaErrors.seen(e));
     } catch (TimeoutException e) {
@@ -75,7 +85,7 @@ final class TopicCreation {
 
   /** Returns the topics that already existed. */
   List<String> there() {
-    return there;
+    return List.copyOf(there);
   }
 
   /** Returns the errors for missing topics. The result is empty if all topics exist. */
@@ -85,11 +95,10 @@ final class TopicCreation {
         .toList();
   }
 
-  private Map<String, KafkaFuture<Void>> request() {
+  private Map<String, KafkaFuture<Void>> request(List<TopicPlan> batch) {
     return admin
         .createTopics(
-            topics.stream()
-                .filter(topic -> missing.contains(topic.name()))
+            batch.stream()
                 .map(
                     topic ->
                         new NewTopic(topic.name(), topic.partitions(), (short) topic.replicas())
@@ -118,6 +127,19 @@ final class TopicCreation {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       refusals.put(topic, "interrupted");
+    }
+  }
+
+  private void skipExisting() {
+    try {
+      for (String topic : KafkaAdmin.wait(admin.listTopics().names(), deadline.left())) {
+        if (missing.remove(topic)) {
+          there.add(topic);
+        }
+      }
+    } catch (ExecutionException | TimeoutException unknown) {
+      // The requests to create them show which topics exist.
+      return;
     }
   }
 

@@ -1,19 +1,14 @@
 package dev.slipway.verify.internal.admin;
 
-import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
-
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Reads {@code min.insync.replicas} of topics, the number of in-sync replicas that records with
@@ -41,19 +36,16 @@ public final class TopicMinimums {
   private static Map<String, Integer> where(
       Predicate<ConfigEntry> condition, Admin admin, Collection<String> topics)
       throws ExecutionException, TimeoutException {
-    List<ConfigResource> resources =
-        topics.stream()
-            .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
-            .collect(Collectors.toList());
     Map<String, Integer> minimums = new HashMap<>();
-    answer(admin.describeConfigs(resources).all())
-        .forEach(
-            (topic, config) -> {
-              ConfigEntry minimum = config.get(MINIMUM);
-              if (minimum != null && condition.test(minimum)) {
-                minimums.put(topic.name(), Integer.parseInt(minimum.value()));
-              }
-            });
+    TopicReader.settings(
+        admin,
+        topics,
+        (topic, config) -> {
+          ConfigEntry minimum = config.get(MINIMUM);
+          if (minimum != null && condition.test(minimum)) {
+            minimums.put(topic.name(), Integer.parseInt(minimum.value()));
+          }
+        });
     return minimums;
   }
 }

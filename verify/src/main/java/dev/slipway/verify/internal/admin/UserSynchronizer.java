@@ -3,6 +3,7 @@ package dev.slipway.verify.internal.admin;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -11,7 +12,9 @@ import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.probe.UserUpdate;
+import dev.slipway.verify.internal.request.Batches;
 import dev.slipway.verify.internal.request.Deadline;
+import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,15 +23,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -57,8 +64,8 @@ final class UserSynchronizer {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
   private static final int ITERATIONS = 4096;
 
-  /** The number of ACLs in one request. KRaft refuses more than 10,000. */
-  private static final int BATCH = 1_000;
+  /** The number of users whose passwords are tried at the same time. */
+  private static final int LOGINS = 8;
 
   private final Admin admin;
   private final UserUpdate update;
@@ -92,10 +99,20 @@ final class UserSynchronizer {
                         differences.merge(
                             principal, "other " + what, (first, next) -> first + ", " + what));
     Set<AclBinding> existing = aclsOf(firstBroker());
-    add.accept(
-        "ACLs",
-        Stream.concat(without(acls, existing), without(existing, acls))
-            .map(acl -> acl.entry().principal()));
+    Map<String, Set<String>> entries = new TreeMap<>();
+    without(acls, existing)
+        .forEach(
+            acl ->
+                entries
+                    .computeIfAbsent(acl.entry().principal(), first -> new TreeSet<>())
+                    .add("add " + text(acl)));
+    without(existing, acls)
+        .forEach(
+            acl ->
+                entries
+                    .computeIfAbsent(acl.entry().principal(), first -> new TreeSet<>())
+                    .add("remove " + text(acl)));
+    entries.forEach((principal, texts) -> differences.put(principal, "other ACLs " + texts));
     add.accept("password", passwordChanges().stream().map(change -> USER + change.user()));
     add.accept(
         "quotas",
@@ -111,14 +128,12 @@ final class UserSynchronizer {
    */
   void ensure(Deadline deadline) throws ExecutionException, TimeoutException, IOException {
     List<ClientQuotaAlteration> quotas = quotaChanges();
-    for (List<ClientQuotaAlteration> batch : batches(quotas)) {
+    for (List<ClientQuotaAlteration> batch : Batches.of(quotas, quota -> quota.ops().size())) {
       KafkaAdmin.answer(admin.alterClientQuotas(batch).all());
     }
     List<UserScramCredentialAlteration> passwords = passwordChanges();
     // Kafka refuses two changes of the same user in one request.
-    for (UserScramCredentialAlteration change : passwords) {
-      KafkaAdmin.answer(admin.alterUserScramCredentials(List.of(change)).all());
-    }
+    alter(passwords);
     Set<AclBinding> existing = aclsOf(firstBroker());
     if (existing.equals(acls) && passwords.isEmpty()) {
       return;
@@ -147,9 +162,25 @@ final class UserSynchronizer {
         KafkaAdmin.answer(admin.describeAcls(AclBindingFilter.ANY).values()).stream()
             .filter(acl -> isManaged(acl.entry().principal()))
             .collect(Collectors.toSet()));
-    for (UserScramCredentialAlteration deletion :
-        passwordDeletions(KafkaAdmin.answer(admin.describeUserScramCredentials().all()))) {
-      KafkaAdmin.answer(admin.alterUserScramCredentials(List.of(deletion)).all());
+    alter(passwordDeletions(KafkaAdmin.answer(admin.describeUserScramCredentials().all())));
+  }
+
+  /** Sends changes of passwords. A request can have only one for each user. */
+  private void alter(List<UserScramCredentialAlteration> changes)
+      throws ExecutionException, TimeoutException {
+    Map<String, Integer> counts = new HashMap<>();
+    Map<Integer, List<UserScramCredentialAlteration>> rounds = new TreeMap<>();
+    changes.forEach(
+        change ->
+            rounds
+                .computeIfAbsent(
+                    counts.merge(change.user(), 1, Integer::sum), round -> new ArrayList<>())
+                .add(change));
+    for (List<UserScramCredentialAlteration> round : rounds.values()) {
+      // The client hashes each password before it sends the request.
+      for (List<UserScramCredentialAlteration> batch : Batches.of(round, change -> 10)) {
+        KafkaAdmin.answer(admin.alterUserScramCredentials(batch).all());
+      }
     }
   }
 
@@ -157,7 +188,7 @@ final class UserSynchronizer {
     // New ACLs come first, since they may replace those that running clients need. Denials come
     // before the permissions that they limit.
     for (List<AclBinding> batch :
-        batches(
+        Batches.of(
             without(acls, existing)
                 .sorted(
                     Comparator.comparing(
@@ -166,7 +197,7 @@ final class UserSynchronizer {
       KafkaAdmin.answer(admin.createAcls(batch).all());
     }
     for (List<AclBinding> batch :
-        batches(
+        Batches.of(
             without(existing, acls)
                 .sorted(
                     Comparator.comparing(
@@ -174,12 +205,6 @@ final class UserSynchronizer {
                 .toList())) {
       KafkaAdmin.answer(admin.deleteAcls(batch.stream().map(AclBinding::toFilter).toList()).all());
     }
-  }
-
-  private static <T> List<List<T>> batches(List<T> all) {
-    return IntStream.iterate(0, first -> first < all.size(), first -> first + BATCH)
-        .mapToObj(first -> all.subList(first, Math.min(all.size(), first + BATCH)))
-        .toList();
   }
 
   private int firstBroker() {
@@ -258,11 +283,15 @@ final class UserSynchronizer {
       throws ExecutionException, TimeoutException, IOException {
     var existing = KafkaAdmin.answer(admin.describeUserScramCredentials().all());
     List<UserScramCredentialAlteration> changes = passwordDeletions(existing);
+    Set<String> accepted =
+        accepted(
+            users.stream()
+                .map(UserPlan::name)
+                .filter(user -> update.password(user).isPresent() && existing.containsKey(user))
+                .toList());
     for (UserPlan user : users) {
       Optional<String> password = update.password(user.name());
-      if (password.isPresent()
-          && (!existing.containsKey(user.name())
-              || !acceptsPassword(firstBroker(), user.name()).orElse(false))) {
+      if (password.isPresent() && !accepted.contains(user.name())) {
         changes.add(
             new UserScramCredentialUpsertion(
                 user.name(),
@@ -321,5 +350,44 @@ final class UserSynchronizer {
           }
         });
     return changes;
+  }
+
+  /** Returns the users whose passwords the first broker accepts. */
+  private Set<String> accepted(List<String> names) throws IOException, TimeoutException {
+    ExecutorService threads = Executors.newFixedThreadPool(LOGINS);
+    try {
+      Map<String, Future<Optional<Boolean>>> logins = new LinkedHashMap<>();
+      names.forEach(
+          user -> logins.put(user, threads.submit(() -> acceptsPassword(firstBroker(), user))));
+      Set<String> accepted = new HashSet<>();
+      for (Map.Entry<String, Future<Optional<Boolean>>> login : logins.entrySet()) {
+        if (login.getValue().get().orElse(false)) {
+          accepted.add(login.getKey());
+        }
+      }
+      return accepted;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException failure) {
+        throw failure;
+      }
+      throw new IOException(KafkaErrors.seen(e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TimeoutException("interrupted");
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private static String text(AclBinding acl) {
+    return acl.entry().permissionType().name().toLowerCase(Locale.ROOT)
+        + " "
+        + acl.entry().operation()
+        + " on "
+        + acl.pattern().resourceType()
+        + " "
+        + PrintableText.of(acl.pattern().name())
+        + (acl.pattern().patternType() == PatternType.PREFIXED ? "*" : "")
+        + (acl.entry().host().equals("*") ? "" : " from " + acl.entry().host());
   }
 }

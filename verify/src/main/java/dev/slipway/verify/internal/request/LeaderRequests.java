@@ -1,8 +1,10 @@
 package dev.slipway.verify.internal.request;
 
+import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
@@ -17,6 +19,20 @@ public final class LeaderRequests {
    */
   public static KafkaFuture<?> send(Admin admin, Stream<TopicPartition> partitions) {
     return admin.describeProducers(partitions.toList()).all();
+  }
+
+  /**
+   * Sends the same requests with a time limit of their own. Brokers need long for thousands of
+   * logs.
+   */
+  public static KafkaFuture<?> send(
+      Admin admin, Stream<TopicPartition> partitions, Duration limit) {
+    return admin
+        .describeProducers(
+            partitions.toList(),
+            new DescribeProducersOptions()
+                .timeoutMs((int) Math.min(Integer.MAX_VALUE, limit.toMillis())))
+        .all();
   }
 
   public static Stream<TopicPartition> partitions(String topic, int count) {

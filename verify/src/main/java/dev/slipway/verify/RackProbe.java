@@ -1,0 +1,84 @@
+package dev.slipway.verify;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.admin.TopicReader;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
+
+/**
+ * Checks that every broker has a rack, and that the replicas of each partition are in as many racks
+ * as possible.
+ */
+record RackProbe(Admin admin) {
+  static final String NAME = "racks";
+  private static final int MOST_NAMES = 5;
+
+  List<ProbeResult> run() throws ExecutionException, TimeoutException {
+    long begin = System.nanoTime();
+    Collection<Node> brokers = KafkaAdmin.answer(admin.describeCluster().nodes());
+    List<Integer> without =
+        brokers.stream().filter(broker -> !broker.hasRack()).map(Node::id).sorted().toList();
+    if (!without.isEmpty()) {
+      return List.of(
+          ProbeResult.failed(
+              NAME,
+              "kafka",
+              BrokerProbes.since(begin),
+              "brokers without a rack: " + ShortList.of(without, MOST_NAMES),
+              "a rack for each broker",
+              "they have not restarted yet: deploy again"));
+    }
+    Map<Integer, String> racks = brokers.stream().collect(Collectors.toMap(Node::id, Node::rack));
+    List<String> crowded = crowded(TopicReader.all(admin), racks);
+    return List.of(
+        crowded.isEmpty()
+            ? ProbeResult.passed(
+                NAME,
+                "kafka",
+                BrokerProbes.since(begin),
+                "replicas are spread over " + new TreeSet<>(racks.values()))
+            : ProbeResult.failed(
+                NAME,
+                "kafka",
+                BrokerProbes.since(begin),
+                ShortList.of(crowded, MOST_NAMES),
+                "the replicas of a partition in different racks",
+                "they were placed before the brokers had these racks: call rebalance()"));
+  }
+
+  /**
+   * Describes the partitions that could be in more racks. Those with a replica on a broker that is
+   * down are left out.
+   */
+  static List<String> crowded(List<TopicDescription> topics, Map<Integer, String> racks) {
+    int all = Set.copyOf(racks.values()).size();
+    List<String> crowded = new ArrayList<>();
+    for (TopicDescription topic : topics) {
+      for (TopicPartitionInfo partition : topic.partitions()) {
+        List<Integer> brokers = partition.replicas().stream().map(Node::id).toList();
+        if (!topic.name().equals(ClusterPlan.PROBE_TOPIC) && racks.keySet().containsAll(brokers)) {
+          Set<String> used =
+              brokers.stream().map(racks::get).collect(Collectors.toCollection(TreeSet::new));
+          if (used.size() < Math.min(all, brokers.size())) {
+            crowded.add(topic.name() + "-" + partition.partition() + " is only in " + used);
+          }
+        }
+      }
+    }
+    return crowded;
+  }
+}
