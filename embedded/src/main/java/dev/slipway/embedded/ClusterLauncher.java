@@ -9,6 +9,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.planning.internal.check.LimitChecks;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
@@ -68,6 +69,7 @@ final class ClusterLauncher {
   }
 
   LaunchResult run() {
+    LimitChecks.require(spec, "embedded");
     if (spec.security().isPresent() && !options.ignored().contains(Feature.SECURITY)) {
       // Fails before anything is started if an artifact is missing.
       CertificateAuthority.Factory.load();

@@ -48,6 +48,7 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
   static Rehearsal run(
       KraftMigration migration, ZooKeeperMetadata metadata, EmbeddedOptions options) {
     ZooKeeperMetadata copy = metadata.forRehearsal();
+    LogCapacity.ofLocalHost().require(copy.replicas());
     Map<Phase, Duration> durations = new EnumMap<>(Phase.class);
     try (ClusterDirectory temporary = ClusterDirectory.temporary("rehearsal")) {
       DataFolder files = new DataFolder(temporary.path().resolve("copy"));
