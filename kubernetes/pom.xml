@@ -95,11 +95,16 @@
       <artifactId>slipway-embedded</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only tests name its classes. The scope test would keep it from users, who need it for slipway-verify. -->
+    <!-- Only the agent in the JVMs of brokers uses these two. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.reload4j</groupId>
+      <artifactId>reload4j</artifactId>
+      <version>1.2.25</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -134,7 +139,6 @@
                 <dependency>io.fabric8:kubernetes-model-rbac</dependency>
               </ignoredUsedUndeclaredDependencies>
               <ignoredNonTestScopedDependencies>
-                <dependency>org.apache.kafka:kafka-clients</dependency>
                 <dependency>io.fabric8:kubernetes-model-rbac</dependency>
               </ignoredNonTestScopedDependencies>
             </configuration>

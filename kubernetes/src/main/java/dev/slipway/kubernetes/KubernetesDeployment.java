@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes;
 
+import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -21,6 +22,7 @@ import dev.slipway.core.target.LazyPage;
 import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.await.ClusterDiagnoser;
 import dev.slipway.kubernetes.internal.credential.CredentialVerification;
 import dev.slipway.kubernetes.internal.engine.AddressFollower;
@@ -392,6 +394,19 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   public Collection<? extends ClusterNode> nodes() {
     return nodes;
+  }
+
+  /**
+   * {@inheritDoc} The racks are those of the Kubernetes nodes of the pods, so a broker without a
+   * pod is in none.
+   */
+  @Override
+  public List<ClusterNode> brokersInRack(String rack) {
+    return Racks.brokers(
+            NodeRacks.of(target, plan()).map(NodeRacks::ofBrokers).orElse(Map.of()), rack)
+        .stream()
+        .map(this::broker)
+        .toList();
   }
 
   /**

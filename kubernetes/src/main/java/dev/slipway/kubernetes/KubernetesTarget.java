@@ -16,8 +16,10 @@ import dev.slipway.core.target.Target;
 import dev.slipway.kubernetes.advice.WaysIn;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Progress;
+import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.advice.EnvironmentReader;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
+import dev.slipway.kubernetes.internal.engine.Maintenance;
 import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -60,7 +62,9 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   }
 
   /**
-   * Sets how long a deployment may take until all pods serve. If unspecified, five minutes.
+   * Sets how long a deployment may go without progress. The limit begins anew when a node has
+   * restarted or a partition has moved, and while a broker recovers its logs or catches up. If
+   * unspecified, five minutes.
    *
    * @throws IllegalArgumentException if the limit is not positive
    */
@@ -276,6 +280,37 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   }
 
   /**
+   * Deploys like {@link #deploy}, but only if its changes are exactly those that {@link #diff} has
+   * returned. After an interruption, the remaining changes need an approval of their own.
+   *
+   * @param approval the {@link Summary#approval()} of these changes
+   * @throws ApplyException with the code {@code NOT_APPROVED} if the cluster or the specification
+   *     has changed since; nothing was changed
+   */
+  public KubernetesDeployment deployApproved(ClusterSpec spec, String approval) {
+    TargetContext target = TargetContext.of(options);
+    return new KubernetesDeployment(
+        target, ClusterDeployer.deploy(spec, target, Optional.of(approval.strip())));
+  }
+
+  /**
+   * Does the work that a running cluster needs from time to time, without its specification: it
+   * renews certificates that are due, reads the signing keys of tokens and the racks of Kubernetes
+   * nodes, and follows changed addresses. Nothing else changes, and no pod restarts. A deployment
+   * that is going on is awaited.
+   *
+   * @param name the cluster's name
+   * @param namespace the namespace of its brokers
+   * @return the changes that were made. One with the action {@code REFUSE} needs a deployment.
+   * @throws ApplyException if there is no such cluster
+   * @throws NotReadyException if brokers don't accept a change in time
+   */
+  public Changes maintain(String name, String namespace) {
+    TargetContext target = TargetContext.of(options);
+    return Maintenance.run(target, () -> new ClusterAttacher(target).plan(name, namespace));
+  }
+
+  /**
    * Returns the objects that {@link #deploy} would apply, for {@code kubectl apply} or GitOps;
    * nothing is changed.
    *
@@ -296,15 +331,15 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   }
 
   /**
-   * Returns the changes that {@link #deploy} would make to objects, with reasons; nothing is
+   * Returns the changes that {@link #deploy} would make, with reasons and a summary; nothing is
    * changed. If NodePorts are specified, the range of valid ones is needed. The API server reports
    * it only in the error for an invalid port, so it is sent a Service with such a port. This needs
    * {@code create} of {@code services}; without that permission, an invalid port is found only by
    * the deployment.
    *
    * <p>Objects that the API server would refuse have the action {@code REFUSE}, as far as the
-   * account may patch them. If nothing else is to change, all brokers serve and the account may
-   * forward their ports, then the addresses, settings and topics of the running Kafka are compared
+   * account may patch them. If all brokers serve, keep their listeners, and the account may forward
+   * their ports, then the addresses, settings, topics and users of the running Kafka are compared
    * too.
    *
    * @throws InvalidPlanException if the specification can't be planned

@@ -2,13 +2,20 @@ package dev.slipway.kubernetes.change;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The steps that change a cluster to match its specification, with reasons.
  *
  * @param steps in the order in which they are carried out
+ * @param summary the changed options, the restarts and the risks
  */
-public record Changes(List<Step> steps) {
+public record Changes(List<Step> steps, Summary summary) {
+  /** Creates changes without a summary. */
+  public Changes(List<Step> steps) {
+    this(steps, Summary.NONE);
+  }
+
   /** Copies the list. */
   public Changes {
     steps = List.copyOf(steps);
@@ -43,12 +50,16 @@ public record Changes(List<Step> steps) {
     return ChangesPage.of(this);
   }
 
-  /** Returns the steps, each with its risk and a line for each of its changes. */
+  /** Returns the summary, then the steps, each with its risk and a line for each of its changes. */
   @Override
   public String toString() {
     return isEmpty()
         ? "nothing to change"
-        : steps.stream().map(Step::toString).collect(Collectors.joining("\n"));
+        : Stream.concat(
+                Stream.of("summary\n  " + String.join("\n  ", summary.lines()))
+                    .filter(text -> !summary.lines().isEmpty()),
+                steps.stream().map(Step::toString))
+            .collect(Collectors.joining("\n"));
   }
 
   /**

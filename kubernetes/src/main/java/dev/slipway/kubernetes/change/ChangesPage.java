@@ -28,12 +28,21 @@ final class ChangesPage {
 
   static String of(Changes changes) {
     return HEAD
+        + summary(changes.summary())
         + (changes.isEmpty()
             ? "<p>Nothing to change.</p>\n"
             : changes.steps().stream()
                 .map(ChangesPage::step)
                 .collect(Collectors.joining("", "<ol>\n", "</ol>\n")))
         + "</html>\n";
+  }
+
+  private static String summary(Summary summary) {
+    return summary.lines().isEmpty()
+        ? ""
+        : summary.lines().stream()
+            .map(line -> "<li>" + markup(line) + "</li>\n")
+            .collect(Collectors.joining("", "<h2>Summary</h2><ul>\n", "</ul>\n"));
   }
 
   private static String step(Step step) {

@@ -112,7 +112,16 @@ public record Step(Kind kind, String subject, List<Change> changes) {
     /** Applies the resources from which the Strimzi operator makes the nodes. */
     OPERATOR("apply resources of the operator", "it restarts pods one at a time, if necessary"),
     /** Applies the resources from which the Strimzi operator creates and changes topics. */
-    TOPICS("apply topics", "added partitions can't be removed again");
+    TOPICS("apply topics", "added partitions can't be removed again"),
+    /**
+     * Raises the feature versions of a KRaft cluster, once all nodes run the new version of Kafka.
+     */
+    FINALIZE("finalize", "restarts none; a downgrade is not possible afterwards"),
+    /**
+     * Removes TLS, authentication and permissions from a secured cluster, in several rolling
+     * restarts.
+     */
+    UNSECURE("remove security", "everybody who reaches the brokers can read and change everything");
 
     private final String does;
     private final String risk;

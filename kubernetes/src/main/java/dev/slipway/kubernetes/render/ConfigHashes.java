@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -90,6 +91,7 @@ final class ConfigHashes {
     String template = serialization.asYaml(live.without(set.getSpec().getTemplate()));
     Map<String, String> given = files(set, set.getSpec().getTemplate());
     Map<String, String> files = new TreeMap<>(given);
+    files.remove(NodeAgent.FILE);
     files.replaceAll(live::without);
     Map<String, String> shared = new TreeMap<>(files);
     StringJoiner hashes = new StringJoiner(" ");

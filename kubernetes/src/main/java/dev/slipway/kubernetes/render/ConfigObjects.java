@@ -4,6 +4,7 @@ import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.kubernetes.internal.image.ImageEntrypoint;
+import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.kubernetes.spi.WorkloadContribution.Mount.Source;
@@ -30,11 +31,16 @@ final class ConfigObjects {
     ObjectMeta metadata = context.metadata(workload.role(), workload.name());
     Map<String, String> files = files(workload);
     if (!isSecret(workload)) {
-      return new ConfigMapBuilder().withMetadata(metadata).withData(files).build();
+      return new ConfigMapBuilder()
+          .withMetadata(metadata)
+          .withData(files)
+          .withBinaryData(NodeAgent.files(workload))
+          .build();
     }
     Map<String, String> encoded = new TreeMap<>(files);
     encoded.replaceAll(
         (name, text) -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+    encoded.putAll(NodeAgent.files(workload));
     return new SecretBuilder().withMetadata(metadata).withType("Opaque").withData(encoded).build();
   }
 

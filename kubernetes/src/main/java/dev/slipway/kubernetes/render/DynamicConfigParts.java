@@ -8,6 +8,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.DataValidation;
 import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
+import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.RemoteJmx;
 import dev.slipway.kubernetes.internal.image.StartScript;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -67,7 +68,11 @@ final class DynamicConfigParts {
             .toList();
     this.ofStart =
         Stream.concat(
-                Stream.of(KafkaEntrypoint.CLASS_DATA),
+                Stream.of(
+                    KafkaEntrypoint.CLASS_DATA,
+                    NodeAgent.CATCH_UP,
+                    NodeAgent.CLASS_PATH,
+                    NodeAgent.PROBE),
                 plan.servers().stream()
                     .limit(1)
                     .map(server -> DataValidation.commands(server.folder())))
@@ -199,6 +204,9 @@ final class DynamicConfigParts {
             .build();
     Container node = copy.getSpec().getContainers().get(0);
     node.getCommand().replaceAll(this::withoutStart);
+    Stream.of(node.getStartupProbe(), node.getReadinessProbe())
+        .filter(probe -> probe != null && probe.getExec() != null)
+        .forEach(probe -> probe.getExec().getCommand().replaceAll(this::withoutStart));
     for (EnvVar variable : node.getEnv()) {
       if (variable.getValue() != null) {
         variable.setValue(withoutStart(variable.getValue()));

@@ -72,11 +72,13 @@ public final class KubernetesRenderer {
     objects.addAll(MonitoringObjects.render(context, mesh, providers));
     new ContributionConflicts(context, workloads, contributions).orThrow(objects);
     objects.addAll(contributions.objects());
+    ObjectSizes.require(plan, objects);
     KubernetesSerialization serialization = providers.serialization();
     return Manifests.of(
             plan.name(),
             ConfigHashes.stamped(
-                patches.applyTo(objects, serialization),
+                PatchedFields.recorded(
+                    objects, patches.applyTo(objects, serialization), serialization),
                 serialization,
                 DynamicConfigParts.of(plan),
                 ConfigObjects.incompleteFiles(workloads)),

@@ -173,7 +173,8 @@ final class MonitoringObjects {
         .withServiceAccountName(workload.identity().name())
         .withAutomountServiceAccountToken(false)
         .withEnableServiceLinks(false)
-        .withSecurityContext(StatefulSetObjects.security(UID))
+        .withSecurityContext(
+            StatefulSetObjects.security(UID, context.plan().spec().kafka().pod().withoutIds()))
         .withImagePullSecrets(
             context.plan().spec().kafka().pod().imagePullSecrets().stream()
                 .map(LocalObjectReference::new)

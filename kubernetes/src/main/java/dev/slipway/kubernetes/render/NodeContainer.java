@@ -1,8 +1,10 @@
 package dev.slipway.kubernetes.render;
 
-import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.ResourcesSpec;
+import dev.slipway.core.model.VariableSpec;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
+import dev.slipway.kubernetes.internal.image.DefaultHeap;
 import dev.slipway.kubernetes.internal.image.ImageEntrypoint;
 import dev.slipway.kubernetes.internal.image.Probes;
 import dev.slipway.kubernetes.internal.image.Workload;
@@ -15,16 +17,17 @@ import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,7 +61,7 @@ final class NodeContainer {
 
   /** Returns the termination grace period of the pod. */
   long graceSeconds() {
-    return program.graceSeconds();
+    return workload.pod().gracePeriod().map(Duration::toSeconds).orElseGet(program::graceSeconds);
   }
 
   Container render() {
@@ -112,7 +115,17 @@ final class NodeContainer {
         .environment()
         .forEach(
             (name, value) -> variables.put(name, ownText(name) + VariableExpansion.escape(value)));
+    workload.pod().mounts().stream()
+        .filter(MountSpec::plugins)
+        .forEach(
+            mount ->
+                variables.merge(
+                    "CLASSPATH", mount.path() + "/*", (before, added) -> before + ":" + added));
     List<EnvVar> environment = new ArrayList<>();
+    for (VariableSpec variable : workload.pod().variables()) {
+      variables.remove(variable.name());
+      environment.add(reference(variable));
+    }
     fields.forEach(
         (name, path) -> {
           variables.remove(name);
@@ -122,6 +135,24 @@ final class NodeContainer {
         (name, value) ->
             environment.add(new EnvVarBuilder().withName(name).withValue(value).build()));
     return environment;
+  }
+
+  private static EnvVar reference(VariableSpec variable) {
+    EnvVarSourceBuilder source = new EnvVarSourceBuilder();
+    if (variable.kind() == VariableSpec.Kind.SECRET) {
+      source
+          .withNewSecretKeyRef()
+          .withName(variable.source())
+          .withKey(variable.key())
+          .endSecretKeyRef();
+    } else {
+      source
+          .withNewConfigMapKeyRef()
+          .withName(variable.source())
+          .withKey(variable.key())
+          .endConfigMapKeyRef();
+    }
+    return new EnvVarBuilder().withName(variable.name()).withValueFrom(source.build()).build();
   }
 
   private static EnvVar field(String name, String path) {
@@ -146,7 +177,8 @@ final class NodeContainer {
   /** Returns Slipway's other variables, without additions of the user or of contributions. */
   Map<String, String> ownEnvironment() {
     Map<String, String> own =
-        new TreeMap<>(program.environment(heap().map(NodeContainer::mostHeap)));
+        new TreeMap<>(
+            program.environment(DefaultHeap.of(workload.resources()).map(DefaultHeap::option)));
     own.merge(program.optionsVariable(), DNS, (options, dns) -> options + " " + dns);
     return own;
   }
@@ -177,26 +209,6 @@ final class NodeContainer {
     return program.arguments();
   }
 
-  /**
-   * Returns the maximum heap size: the specified one, or half of the memory. It is empty if neither
-   * is specified; the image then decides.
-   */
-  private Optional<DataSize> heap() {
-    return workload
-        .resources()
-        .heap()
-        .or(
-            () ->
-                workload
-                    .resources()
-                    .memory()
-                    .map(memory -> new DataSize(Math.max(1, memory.bytes() / 2))));
-  }
-
-  private static String mostHeap(DataSize heap) {
-    return "-Xmx" + heap.bytes() / 1024 + "k";
-  }
-
   private List<ContainerPort> ports() {
     Map<String, Integer> hostPorts = workload.added().hostPorts();
     return Stream.concat(workload.plan().ports().stream(), workload.added().ports().stream())
@@ -213,17 +225,20 @@ final class NodeContainer {
   }
 
   static @Nullable ResourceRequirements resources(ResourcesSpec specified) {
-    if (specified.cpu().isEmpty() && specified.memory().isEmpty()) {
-      return null;
-    }
     ResourceRequirementsBuilder resources = new ResourceRequirementsBuilder();
     specified.cpu().ifPresent(cpu -> resources.addToRequests("cpu", new Quantity(cpu.toString())));
     specified
+        .cpuLimit()
+        .ifPresent(cpu -> resources.addToLimits("cpu", new Quantity(cpu.toString())));
+    specified
+        .memoryRequest()
+        .or(specified::memory)
+        .ifPresent(memory -> resources.addToRequests("memory", new Quantity(memory.toString())));
+    specified
         .memory()
-        .map(memory -> new Quantity(memory.toString()))
-        .ifPresent(
-            memory -> resources.addToRequests("memory", memory).addToLimits("memory", memory));
-    return resources.build();
+        .ifPresent(memory -> resources.addToLimits("memory", new Quantity(memory.toString())));
+    ResourceRequirements built = resources.build();
+    return built.getRequests().isEmpty() && built.getLimits().isEmpty() ? null : built;
   }
 
   /**

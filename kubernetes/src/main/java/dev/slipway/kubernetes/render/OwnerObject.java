@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.json.SpecJson;
@@ -14,17 +15,22 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -45,7 +51,7 @@ public final class OwnerObject {
 
   /**
    * The key of the deployed plan, in the format of {@link PlanJson}. It is missing if the plan is
-   * longer than 512 KiB or incomplete, and in form 1. The cluster is then planned again.
+   * incomplete or there is no room for it, and in form 1. The cluster is then planned again.
    */
   public static final String PLAN = "plan.json";
 
@@ -61,21 +67,24 @@ public final class OwnerObject {
    */
   public static final String NAMESPACES = "namespaces";
 
-  /**
-   * The maximum size of a plan in bytes: half of the maximum size of a ConfigMap.
-   *
-   * @see <a href="https://kubernetes.io/docs/concepts/configuration/configmap/">Kubernetes:
-   *     ConfigMaps hold no more than 1 MiB</a>
-   */
-  static final int LONGEST_PLAN = 512 * 1024;
-
   /** The key of the cluster id in KRaft mode. */
   public static final String CLUSTER_ID = "cluster-id";
 
   /** The key of the number of voters in the KRaft quorum; missing if the quorum is static. */
   public static final String MEMBERS = "quorum-members";
 
-  private static final String FORM_2 = "2";
+  /** The end of the keys of compressed documents, which form 3 has among its binary data. */
+  private static final String COMPRESSED = ".gz";
+
+  /** The length up to which the documents are stored as texts, in form 2. */
+  private static final int LONGEST_TEXTS = 256 * 1024;
+
+  /**
+   * The length in Base64 of three quarters of a ConfigMap. The rest is for the notes of a
+   * deployment.
+   */
+  private static final int LONGEST_COMPRESSED = 1024 * 1024;
+
   private static final ObjectReader TREES = new ObjectMapper().reader();
   private static final ObjectWriter LINES =
       new ObjectMapper()
@@ -90,10 +99,10 @@ public final class OwnerObject {
 
   static HasMetadata render(RenderContext context, List<Workload> workloads, SpecJson json) {
     Map<String, String> data = new TreeMap<>();
-    data.put(FORM, FORM_2);
+    Map<String, String> documents = new TreeMap<>();
     data.put(SERVER_VERSION, context.version().toString());
     data.put(NAMESPACES, String.join(" ", NamespaceObjects.names(context)));
-    data.put(SPEC, referring(json.write(context.plan().spec()), context, workloads));
+    documents.put(SPEC, referring(json.write(context.plan().spec()), context, workloads));
     context.plan().clusterId().ifPresent(id -> data.put(CLUSTER_ID, id));
     context
         .plan()
@@ -102,10 +111,16 @@ public final class OwnerObject {
         .filter(QuorumPlan.Kraft::canChange)
         .ifPresent(kraft -> data.put(MEMBERS, Integer.toString(kraft.members().size())));
     if (context.plan().complete()) {
-      String plan = PlanJson.of(json).write(context.plan());
-      if (plan.getBytes(StandardCharsets.UTF_8).length <= LONGEST_PLAN) {
-        data.put(PLAN, plan);
-      }
+      documents.put(PLAN, PlanJson.of(json).write(context.plan()));
+    }
+    Map<String, String> compressed = new TreeMap<>();
+    if (documents.values().stream().mapToLong(String::length).sum() <= LONGEST_TEXTS) {
+      data.put(FORM, "2");
+      data.putAll(documents);
+    } else {
+      data.put(FORM, "3");
+      data.put(SPEC, placeholder(Objects.requireNonNull(documents.get(SPEC))));
+      compressed.putAll(compress(documents, context.plan()));
     }
     return new ConfigMapBuilder()
         .withNewMetadata()
@@ -115,7 +130,41 @@ public final class OwnerObject {
         .withAnnotations(context.annotations())
         .endMetadata()
         .withData(data)
+        .withBinaryData(compressed)
         .build();
+  }
+
+  /**
+   * Returns a document that changes with the specification, and that versions of Slipway without
+   * form 3 refuse.
+   */
+  private static String placeholder(String spec) {
+    return "{\"apiVersion\": \""
+        + SpecJson.API_VERSION
+        + "+gzip\", \"digest\": \""
+        + UUID.nameUUIDFromBytes(spec.getBytes(StandardCharsets.UTF_8))
+        + "\"}\n";
+  }
+
+  private static Map<String, String> compress(Map<String, String> documents, ClusterPlan plan) {
+    Map<String, String> compressed = new TreeMap<>();
+    documents.forEach((key, text) -> compressed.put(key + COMPRESSED, CompressedText.encode(text)));
+    if (length(compressed) > LONGEST_COMPRESSED) {
+      compressed.remove(PLAN + COMPRESSED);
+    }
+    if (length(compressed) > LONGEST_COMPRESSED) {
+      throw ObjectSizes.tooLarge(
+          plan,
+          "ConfigMap " + name(plan.name()),
+          length(compressed) * 3 / 4,
+          LONGEST_COMPRESSED * 3L / 4,
+          "give users prefixes in place of single topics, or deploy several clusters");
+    }
+    return compressed;
+  }
+
+  private static long length(Map<String, String> documents) {
+    return documents.values().stream().mapToLong(String::length).sum();
   }
 
   private static String referring(
@@ -162,6 +211,24 @@ public final class OwnerObject {
   }
 
   private static Optional<String> entry(ConfigMap object, String key) {
+    String compressed =
+        object.getBinaryData() == null ? null : object.getBinaryData().get(key + COMPRESSED);
+    if (compressed != null) {
+      try {
+        return Optional.of(CompressedText.decode(compressed));
+      } catch (IOException e) {
+        throw new ApplyException(
+            FailureCode.STATE_UNREADABLE,
+            "ConfigMap "
+                + object.getMetadata().getName()
+                + ": "
+                + key
+                + COMPRESSED
+                + " is damaged (expected: the format gzip)\n  fix: restore the ConfigMap",
+            e);
+      }
+    }
+
     return Optional.ofNullable(object.getData())
         .flatMap(data -> Optional.ofNullable(data.get(key)));
   }

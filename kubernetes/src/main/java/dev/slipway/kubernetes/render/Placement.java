@@ -1,13 +1,17 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.model.AntiAffinity;
+import dev.slipway.core.model.NodeRequirement;
 import dev.slipway.core.model.SpreadSpec;
+import dev.slipway.kubernetes.internal.image.RackLookup;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodAffinityTermBuilder;
 import io.fabric8.kubernetes.api.model.PodAntiAffinityBuilder;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Determines the Kubernetes nodes on which the pods of one kind may run. */
@@ -43,10 +48,41 @@ final class Placement {
   }
 
   /**
+   * Returns the affinity to nodes and the anti-affinity to other pods. A broker with a rack needs a
+   * node with its label.
+   */
+  @Nullable Affinity affinity() {
+    List<NodeSelectorRequirement> conditions =
+        Stream.concat(
+                workload.placement().nodeAffinity().stream(),
+                RackLookup.label(workload).map(NodeRequirement::exists).stream())
+            .distinct()
+            .map(
+                condition ->
+                    new NodeSelectorRequirement(
+                        condition.key(),
+                        NodeSelection.word(condition.operator()),
+                        condition.values()))
+            .toList();
+    Affinity apart = antiAffinity();
+    return conditions.isEmpty()
+        ? apart
+        : (apart == null ? new AffinityBuilder() : apart.edit())
+            .withNewNodeAffinity()
+            .withNewRequiredDuringSchedulingIgnoredDuringExecution()
+            .addNewNodeSelectorTerm()
+            .withMatchExpressions(conditions)
+            .endNodeSelectorTerm()
+            .endRequiredDuringSchedulingIgnoredDuringExecution()
+            .endNodeAffinity()
+            .build();
+  }
+
+  /**
    * Returns the anti-affinity of the pods. A preference for different hosts is left out if these
    * are required anyway.
    */
-  @Nullable Affinity affinity() {
+  private @Nullable Affinity antiAffinity() {
     AntiAffinity specified = workload.placement().antiAffinity();
     Set<String> required = new LinkedHashSet<>();
     if (specified == AntiAffinity.REQUIRED) {

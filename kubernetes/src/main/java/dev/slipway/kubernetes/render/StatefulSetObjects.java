@@ -76,7 +76,8 @@ final class StatefulSetObjects {
         .withAutomountServiceAccountToken(false)
         .withEnableServiceLinks(false)
         .withTerminationGracePeriodSeconds(NodeContainer.of(workload, context).graceSeconds())
-        .withSecurityContext(security(workload.plan().uid()))
+        .withPriorityClassName(workload.pod().priorityClass().orElse(null))
+        .withSecurityContext(security(workload))
         .withImagePullSecrets(
             workload.pod().imagePullSecrets().stream().map(LocalObjectReference::new).toList())
         .withNodeSelector(placement.machineLabels())
@@ -88,6 +89,20 @@ final class StatefulSetObjects {
         .build();
   }
 
+  /** Returns the security context of a node's pod, with the ids that the user has chosen. */
+  static PodSecurityContext security(Workload workload) {
+    PodSecurityContext security = security(workload.plan().uid(), workload.pod().withoutIds());
+    workload
+        .pod()
+        .groupId()
+        .ifPresent(
+            id -> {
+              security.setRunAsGroup((long) id);
+              security.setFsGroup((long) id);
+            });
+    return security;
+  }
+
   /**
    * Returns the pod settings that the restricted Pod Security Standard requires.
    *
@@ -95,11 +110,12 @@ final class StatefulSetObjects {
    *     href="https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted">Kubernetes:
    *     Pod Security Standards</a>
    */
-  static PodSecurityContext security(int uid) {
+  static PodSecurityContext security(int uid, boolean withoutIds) {
+    Long id = withoutIds ? null : Long.valueOf(uid);
     return new PodSecurityContextBuilder()
         .withRunAsNonRoot(true)
-        .withRunAsUser((long) uid)
-        .withFsGroup((long) uid)
+        .withRunAsUser(id)
+        .withFsGroup(id)
         .withFsGroupChangePolicy("OnRootMismatch")
         .withNewSeccompProfile()
         .withType("RuntimeDefault")

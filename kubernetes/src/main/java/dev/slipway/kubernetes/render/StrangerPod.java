@@ -65,7 +65,7 @@ public final class StrangerPod {
         .withRestartPolicy("Never")
         .withActiveDeadlineSeconds(LONGEST_LIFE_SECONDS)
         .withTerminationGracePeriodSeconds(0L)
-        .withSecurityContext(StatefulSetObjects.security(brokers.plan().uid()))
+        .withSecurityContext(StatefulSetObjects.security(brokers))
         .withImagePullSecrets(
             brokers.pod().imagePullSecrets().stream().map(LocalObjectReference::new).toList())
         .withNodeSelector(new TreeMap<>(brokers.placement().nodeSelector()))

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.render;
 
+import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Renders the volumes of a node: data, configuration, and a scratch folder for other files, since
@@ -31,6 +33,7 @@ final class Volumes {
 
   static final String CONFIG = "config";
   private static final String SCRATCH = "scratch";
+  private static final String OF_USER = "mount-";
 
   private static final Integer OWNER_AND_GROUP = Integer.parseInt("440", 8);
 
@@ -44,12 +47,36 @@ final class Volumes {
     volumes.add(volume(CONFIG, ConfigObjects.source(workload)));
     volumes.add(empty(SCRATCH));
     workload.added().volumes().forEach((name, mount) -> volumes.add(volume(name, mount.source())));
+    List<MountSpec> own = workload.pod().mounts();
+    IntStream.range(0, own.size()).forEach(i -> volumes.add(volume(OF_USER + i, own.get(i))));
     return volumes;
+  }
+
+  private static Volume volume(String name, MountSpec mount) {
+    return switch (mount.kind()) {
+      case SECRET -> volume(name, new Source.OfSecret(mount.source()));
+      case CONFIG_MAP -> ofConfigMap(name, mount.source());
+      case CLAIM ->
+          new VolumeBuilder()
+              .withName(name)
+              .withNewPersistentVolumeClaim(mount.source(), true)
+              .build();
+      case IMAGE ->
+          new VolumeBuilder()
+              .withName(name)
+              .withNewImage()
+              .withReference(mount.source())
+              .endImage()
+              .build();
+    };
   }
 
   static List<VolumeMount> mounts(Workload workload) {
     List<VolumeMount> mounts = new ArrayList<>(ownMounts(workload));
     workload.added().volumes().forEach((name, mount) -> mounts.add(reading(name, mount.folder())));
+    List<MountSpec> own = workload.pod().mounts();
+    IntStream.range(0, own.size())
+        .forEach(i -> mounts.add(reading(OF_USER + i, own.get(i).path())));
     return mounts;
   }
 
@@ -82,7 +109,7 @@ final class Volumes {
                 && workload.role() == NodeRole.CONTROLLER
             ? both.kraft()
             : workload.cluster().quorum();
-    Map<String, String> annotations = new TreeMap<>();
+    Map<String, String> annotations = new TreeMap<>(workload.pod().claimAnnotations());
     DataLayout.of(workload.cluster().spec(), workload.role())
         .ifPresent(layout -> annotations.put(DataLayout.ANNOTATION, layout));
     if (quorum instanceof QuorumPlan.Kraft kraft) {

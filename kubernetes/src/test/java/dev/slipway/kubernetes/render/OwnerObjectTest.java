@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
@@ -24,9 +25,13 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -263,10 +268,50 @@ class OwnerObjectTest {
   }
 
   @Test
-  void omitsPlanThatIsTooLong() {
-    ConfigMap owner = owner(rendered(planned(Rendering.cluster(1, 900).build())));
+  void compressesLargeState() {
+    ClusterSpec spec =
+        withTopics(20_000, number -> "shop.orders.region-" + number % 50 + ".events-" + number);
+    ConfigMap owner = owner(rendered(planned(spec)));
 
-    assertThat(owner.getData()).containsKey(OwnerObject.SPEC).doesNotContainKey(OwnerObject.PLAN);
+    assertThat(owner.getData())
+        .containsEntry(OwnerObject.FORM, "3")
+        .doesNotContainKey(OwnerObject.PLAN);
+    assertThat(OwnerObject.spec(owner, JSON, SecretSource.none())).contains(spec);
+    assertThat(OwnerObject.plan(owner, spec, JSON, SecretSource.none()).orElseThrow().topics())
+        .hasSize(20_000);
+    assertThatThrownBy(() -> JSON.read(owner.getData().getOrDefault(OwnerObject.SPEC, "")))
+        .as("what earlier versions read")
+        .hasMessageContaining("apiVersion");
+  }
+
+  @Test
+  void omitsPlanWithoutRoomAndRefusesSpecificationWithoutRoom() {
+    Random random = new Random(1);
+    ConfigMap owner =
+        owner(
+            rendered(
+                planned(withTopics(8_000, number -> new BigInteger(400, random).toString(36)))));
+    ClusterPlan tooLarge =
+        planned(withTopics(20_000, number -> new BigInteger(400, random).toString(36)));
+
+    assertThat(owner.getBinaryData()).containsOnlyKeys("spec.json.gz");
+    assertThatThrownBy(() -> rendered(tooLarge))
+        .hasMessageContaining("[PLAN-120] ConfigMap c-slipway");
+  }
+
+  private static ClusterSpec withTopics(int count, IntFunction<String> names) {
+    KafkaSpec.Builder kafka = KafkaSpec.builder().brokers(300);
+    IntStream.range(0, count)
+        .forEach(
+            number ->
+                kafka.topic(
+                    names.apply(number),
+                    topic -> topic.partitions(10).setting("retention.ms", "1000")));
+    return ClusterSpec.builder()
+        .name("c")
+        .zookeeper(servers -> servers.servers(3))
+        .kafka(kafka.build())
+        .build();
   }
 
   @Test

@@ -15,6 +15,8 @@ metadata:
     slipway.dev/cluster: "orders"
   name: "orders-broker"
   namespace: "orders"
+binaryData:
+  slipway-agent.jar: "AAAA"
 data:
   log4j.properties: |
     log4j.rootLogger=INFO, stdout

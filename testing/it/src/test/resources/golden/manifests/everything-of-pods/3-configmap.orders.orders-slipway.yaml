@@ -107,7 +107,7 @@ data:
                 "namespace" : "orders",
                 "object" : "orders-broker",
                 "name" : "KAFKA_OPTS",
-                "after" : "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa -Xlog:cds=off,cds+dynamic=off -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0 "
+                "after" : "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa -Xlog:cds=off,cds+dynamic=off -XX:+ExitOnOutOfMemoryError -javaagent:/etc/slipway/slipway-agent.jar=/tmp/catching-up -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0 "
               },
               "TZ" : {
                 "slipway.dev/reference" : "variable",

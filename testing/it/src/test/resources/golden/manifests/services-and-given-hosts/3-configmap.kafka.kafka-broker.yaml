@@ -12,6 +12,8 @@ metadata:
     slipway.dev/cluster: "kafka"
   name: "kafka-broker"
   namespace: "kafka"
+binaryData:
+  slipway-agent.jar: "AAAA"
 data:
   kafka-broker-0.properties: |
     broker.id=0

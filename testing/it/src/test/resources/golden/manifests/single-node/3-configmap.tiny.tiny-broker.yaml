@@ -12,6 +12,8 @@ metadata:
     slipway.dev/cluster: "tiny"
   name: "tiny-broker"
   namespace: "tiny"
+binaryData:
+  slipway-agent.jar: "AAAA"
 data:
   log4j.properties: |
     log4j.rootLogger=INFO, stdout

@@ -12,6 +12,8 @@ metadata:
     slipway.dev/cluster: "kafka"
   name: "kafka-broker"
   namespace: "kafka"
+binaryData:
+  slipway-agent.jar: "AAAA"
 data:
   log4j.properties: |
     log4j.rootLogger=INFO, stdout

@@ -5,6 +5,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.advice.WaysIn;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NodeReader;
+import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -69,7 +70,7 @@ public final class EnvironmentReader {
   }
 
   private ClusterEnvironment site(String namespace) {
-    Visible<List<Node>> nodes = Visible.of(() -> client.nodes().list().getItems());
+    Visible<List<Node>> nodes = Visible.of(() -> PagedList.of(client.nodes()));
     Visible<List<MachineFacts>> kubernetesNodes = nodes.map(EnvironmentReader::ready);
     return new ClusterEnvironment(
         nodes.value().map(KubernetesDistribution::of).orElse(KubernetesDistribution.UNKNOWN),
@@ -99,7 +100,14 @@ public final class EnvironmentReader {
   private Visible<LoadBalancerStatus> balancer() {
     return Visible.of(
         () ->
-            LoadBalancerStatus.mostSpecific(client.services().inAnyNamespace().list().getItems())
+            LoadBalancerStatus.mostSpecific(
+                    PagedList.of(
+                        client.services().inAnyNamespace(),
+                        page ->
+                            page.stream()
+                                .filter(
+                                    service -> "LoadBalancer".equals(service.getSpec().getType()))
+                                .toList()))
                 .orElse(null));
   }
 

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.advice;
 
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.facts.MachineFacts;
+import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
@@ -252,7 +253,10 @@ final class ExposureAdvisor {
       long fit =
           site.kubernetesNodes().value().stream()
               .flatMap(List::stream)
-              .filter(node -> node.bears(labels))
+              .filter(
+                  node ->
+                      node.bears(labels)
+                          && NodeSelection.matches(spec.kafka().placement(), node.labels()))
               .filter(node -> node.admits(spec.kafka().placement().tolerations()))
               .count();
       String seen =

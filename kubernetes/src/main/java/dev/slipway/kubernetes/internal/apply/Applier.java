@@ -121,7 +121,10 @@ public final class Applier {
           new Change(
               Action.PATCH,
               named,
-              before.isEmpty() ? "it was not applied by Slipway" : "its manifest has changed"));
+              before.isEmpty()
+                  ? "it was not applied by Slipway"
+                  : new ChangedFields(client.getKubernetesSerialization())
+                      .describe(wanted, there.get())));
     }
     return FieldComparison.firstDifference(tree(SecretData.asStored(wanted)), tree(there.get()))
         .map(path -> new Change(Action.PATCH, named, path + " was changed outside Slipway"));

@@ -64,7 +64,7 @@ public final class FieldComparison {
    * Checks whether both are the same quantity in different notations, such as {@code 1} and {@code
    * 1000m}.
    */
-  private static boolean sameQuantity(JsonNode wanted, JsonNode there) {
+  static boolean sameQuantity(JsonNode wanted, JsonNode there) {
     if (!wanted.isTextual() || there.isMissingNode() || there.isContainerNode()) {
       return false;
     }

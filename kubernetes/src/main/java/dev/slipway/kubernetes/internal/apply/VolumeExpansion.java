@@ -76,7 +76,11 @@ public record VolumeExpansion(
                       .like(set)
                       .map(StatefulSet.class::cast)
                       .map(there -> new GrowingSet(there, templates(set.getSpec())))
-                      .filter(there -> there.makesSmaller() || there.lacksClusterId());
+                      .filter(
+                          there ->
+                              there.makesSmaller()
+                                  || there.lacksClusterId()
+                                  || there.hasOtherAnnotations());
               grows.ifPresent(sets::add);
               for (PersistentVolumeClaim template : templates(set.getSpec())) {
                 observed
@@ -112,7 +116,7 @@ public record VolumeExpansion(
    * Returns the ordinal of the pod to which a claim belongs; empty if it belongs to another
    * StatefulSet.
    */
-  private static OptionalInt ordinal(
+  static OptionalInt ordinal(
       StatefulSet set, PersistentVolumeClaim template, PersistentVolumeClaim claim) {
     String prefix = template.getMetadata().getName() + "-" + set.getMetadata().getName() + "-";
     String name = claim.getMetadata().getName();
@@ -331,6 +335,18 @@ public record VolumeExpansion(
       return VolumeExpansion.templates(there.getSpec()).stream()
           .anyMatch(
               now -> ClusterIds.of(now).isEmpty() && like(now).flatMap(ClusterIds::of).isPresent());
+    }
+
+    boolean hasOtherAnnotations() {
+      return VolumeExpansion.templates(there.getSpec()).stream()
+          .anyMatch(
+              now ->
+                  like(now)
+                      .filter(
+                          template ->
+                              !ClaimAnnotations.ofUser(template)
+                                  .equals(ClaimAnnotations.ofUser(now)))
+                      .isPresent());
     }
 
     private Optional<PersistentVolumeClaim> like(PersistentVolumeClaim now) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Waits until the pods of a plan are ready. Meanwhile, it reports why a pod isn't ready, and it
@@ -36,6 +37,8 @@ public final class PodReadinessAwaiter {
   private final PodWatch watch;
   private final ProgressTracker tracker;
   private final NodeDiagnosis diagnosis;
+  private final BrokerProgress progress;
+  private final Consumer<Map<String, Pod>> whileWaiting;
   private final Map<String, String> reported = new HashMap<>();
   private final Set<String> ended = new HashSet<>();
   private final Set<String> toBeRestarted = new HashSet<>();
@@ -43,7 +46,14 @@ public final class PodReadinessAwaiter {
   private long nextCheck = System.nanoTime() + LOG_CHECK_INTERVAL.toNanos();
 
   public PodReadinessAwaiter(
-      ClusterPlan plan, PodWatch watch, ProgressTracker tracker, NodeDiagnosis diagnosis) {
+      ClusterPlan plan,
+      PodWatch watch,
+      ProgressTracker tracker,
+      NodeDiagnosis diagnosis,
+      BrokerProgress progress,
+      Consumer<Map<String, Pod>> whileWaiting) {
+    this.progress = progress;
+    this.whileWaiting = whileWaiting;
     this.plan = plan;
     this.watch = watch;
     this.tracker = tracker;
@@ -113,18 +123,32 @@ public final class PodReadinessAwaiter {
   }
 
   private void until(BooleanSupplier condition) {
-    boolean met =
-        within(
-            tracker.left(),
-            () -> {
-              boolean done = condition.getAsBoolean();
-              if (!done) {
-                check();
-              }
-              return done;
-            });
-    if (!met) {
-      throw failure(" does not serve within " + tracker.limit().toSeconds() + " s");
+    BooleanSupplier checked =
+        () -> {
+          boolean done = condition.getAsBoolean();
+          if (!done) {
+            check();
+          }
+          return done;
+        };
+    // Progress begins the limit anew during a wait.
+    while (!within(tracker.left(), checked)) {
+      if (tracker.left().compareTo(LONGEST_CHECK_INTERVAL) < 0) {
+        throw failure(" does not serve within " + tracker.limit().toSeconds() + " s");
+      }
+    }
+  }
+
+  /**
+   * Waits until none of these brokers is loading its logs, since a restart would begin that again.
+   */
+  public void logsLoaded(Collection<String> nodes) {
+    while (nodes.stream().anyMatch(progress::recovers)) {
+      progress.poll();
+      if (!tracker.sleep(LONGEST_CHECK_INTERVAL)) {
+        throw failure(
+            ": the recovery of logs makes no progress for " + tracker.limit().toSeconds() + " s");
+      }
     }
   }
 
@@ -138,6 +162,8 @@ public final class PodReadinessAwaiter {
 
   private void check() {
     Map<String, Pod> pods = watch.pods();
+    progress.poll();
+    whileWaiting.accept(pods);
     boolean permanent = false;
     for (String name : PodNames.nodes(plan)) {
       Optional<Pod> pod = Optional.ofNullable(pods.get(name));

@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.internal.credential;
 
+import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.model.NodeAddressType;
+import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.Allotment;
@@ -10,11 +12,12 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
-import dev.slipway.kubernetes.internal.observe.NodeReader;
+import dev.slipway.kubernetes.internal.observe.NodeList;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,21 +76,26 @@ record CertificateHosts(KubernetesClient client, SecurityPlan plan) {
    * nodes, it returns those of the cluster's pods.
    */
   private List<String> nodeAddresses() {
+    PlacementSpec placement = plan.cluster().spec().kafka().placement();
+    // A broker stays on its node if that gets a taint or loses a label.
+    List<String> addresses = new ArrayList<>();
+    client
+        .pods()
+        .inNamespace(PodNames.namespace(plan.cluster(), NodeRole.BROKER))
+        .withLabels(Ownership.selector(plan.cluster().name()))
+        .list()
+        .getItems()
+        .stream()
+        .flatMap(pod -> Stream.ofNullable(pod.getStatus().getHostIP()))
+        .forEach(addresses::add);
     try {
-      return NodeReader.of(client.nodes().list().getItems()).stream()
+      NodeList.read(client).stream()
+          .filter(node -> NodeSelection.matches(placement, node.labels()))
           .flatMap(node -> node.addressPreferring(NodeAddressType.INTERNAL_IP).stream())
-          .toList();
+          .forEach(addresses::add);
     } catch (KubernetesClientException e) {
       FactsReader.requireForbidden(e);
-      return client
-          .pods()
-          .inNamespace(PodNames.namespace(plan.cluster(), NodeRole.BROKER))
-          .withLabels(Ownership.selector(plan.cluster().name()))
-          .list()
-          .getItems()
-          .stream()
-          .flatMap(pod -> Stream.ofNullable(pod.getStatus().getHostIP()))
-          .toList();
     }
+    return addresses;
   }
 }

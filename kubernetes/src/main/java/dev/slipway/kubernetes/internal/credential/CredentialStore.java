@@ -15,6 +15,7 @@ import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -116,15 +117,18 @@ public final class CredentialStore {
 
   /** Returns the Secrets that differ from these credentials, with the names of the keys. */
   public List<Change> changes(Credentials wanted) {
+    return describe(patches(wanted));
+  }
+
+  private List<Change> describe(Map<String, Map<String, @Nullable String>> patches) {
     List<Change> changes = new ArrayList<>();
-    patches(wanted)
-        .forEach(
-            (name, data) ->
-                changes.add(
-                    new Change(
-                        Action.PATCH,
-                        "Secret " + namespace(name) + "/" + name,
-                        "these keys are outdated: " + String.join(", ", data.keySet()))));
+    patches.forEach(
+        (name, data) ->
+            changes.add(
+                new Change(
+                    Action.PATCH,
+                    "Secret " + namespace(name) + "/" + name,
+                    "these keys are outdated: " + String.join(", ", data.keySet()))));
     return changes;
   }
 
@@ -162,13 +166,12 @@ public final class CredentialStore {
   }
 
   /** Writes everything but passwords, which only a deployment sets in Kafka. */
-  public void writeCertificates(Credentials wanted) {
-    patches(wanted)
-        .forEach(
-            (name, data) -> {
-              data.keySet().removeAll(Set.of(PASSWORD, JAAS));
-              merge(secret(name), Map.of("data", data));
-            });
+  public List<Change> writeCertificates(Credentials wanted) {
+    Map<String, Map<String, @Nullable String>> patches = patches(wanted);
+    patches.values().forEach(data -> data.keySet().removeAll(Set.of(PASSWORD, JAAS)));
+    patches.values().removeIf(Map::isEmpty);
+    patches.forEach((name, data) -> merge(secret(name), Map.of("data", data)));
+    return describe(patches);
   }
 
   private static void merge(Resource<?> object, Map<String, ?> patch) {
@@ -292,12 +295,11 @@ public final class CredentialStore {
     Map<String, Map<String, String>> secrets = new HashMap<>();
     for (String namespace : PodNames.namespaces(plan.cluster())) {
       for (Secret secret :
-          client
-              .secrets()
-              .inNamespace(namespace)
-              .withLabels(Ownership.selector(plan.cluster().name()))
-              .list()
-              .getItems()) {
+          PagedList.of(
+              client
+                  .secrets()
+                  .inNamespace(namespace)
+                  .withLabels(Ownership.selector(plan.cluster().name())))) {
         String name = secret.getMetadata().getName();
         if (namespace(name).equals(namespace)) {
           secrets.put(name, texts(secret));

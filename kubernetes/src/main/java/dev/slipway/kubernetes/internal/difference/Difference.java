@@ -6,6 +6,7 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.Applier;
+import dev.slipway.kubernetes.internal.apply.ClaimAnnotations;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
@@ -144,6 +145,10 @@ public record Difference(
 
   public VolumeExpansion volumeExpansion() {
     return VolumeExpansion.of(rendered.manifests(), observed);
+  }
+
+  public ClaimAnnotations claimAnnotations() {
+    return ClaimAnnotations.of(rendered.manifests(), observed);
   }
 
   public SettingChanges settings() {

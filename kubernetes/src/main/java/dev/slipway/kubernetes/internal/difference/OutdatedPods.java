@@ -47,6 +47,9 @@ public final class OutdatedPods {
    */
   private static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
+  /** The reason of a restart where no changed option is known. */
+  public static final String REASON = "it was created with another template or configuration";
+
   private OutdatedPods() {}
 
   /**

@@ -1,11 +1,13 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -22,12 +24,12 @@ import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.internal.step.MeshTransition;
 import dev.slipway.kubernetes.internal.step.Rollout;
-import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -46,15 +48,26 @@ public final class ClusterDeployer {
   private final DeployContext context;
   private final Preconditions preconditions;
 
-  private ClusterDeployer(DeployContext context) {
+  /** The approval that the changes must have, until the first one is made. */
+  private Optional<String> approval;
+
+  private ClusterDeployer(DeployContext context, Optional<String> approval) {
+    this.approval = approval;
     this.context = context;
     this.preconditions = new Preconditions(context);
   }
 
   /** Deploys the cluster and returns when it serves clients. Transient errors are retried. */
   public static KubernetesAccess deploy(ClusterSpec spec, TargetContext target) {
+    return deploy(spec, target, Optional.empty());
+  }
+
+  /** Deploys the cluster, if its changes have this approval. */
+  public static KubernetesAccess deploy(
+      ClusterSpec spec, TargetContext target, Optional<String> approval) {
     try (RequestExecutor requests = new RequestExecutor()) {
-      ClusterDeployer deployer = new ClusterDeployer(DeployContext.of(spec, target, requests));
+      ClusterDeployer deployer =
+          new ClusterDeployer(DeployContext.of(spec, target, requests), approval);
       return RetryLoop.of(deployer.context.tracker(), deployer::deploy);
     }
   }
@@ -85,21 +98,39 @@ public final class ClusterDeployer {
       Difference difference =
           preconditions.reportingMissingPermissions(
               stage.rendered(), () -> context.reader().read(stage.rendered()));
-      preconditions.requireKnown(difference);
-      if (!TerminatingObjects.areAmong(difference)) {
-        preconditions.requirePossible(difference);
-      }
-      Difference drifted = difference.with(context.listeners().drift(difference));
-      Changes changes =
-          DeploymentSteps.changes(
-              SecurityUpdater.of(context.target(), stage.plan(), context.tracker())
-                  .map(security -> security.compare(drifted, target))
-                  .orElse(drifted)
-                  .refusing(preconditions.refusedChanges(difference))
-                  .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
-                  .refusing(context.applier().withoutNamespace(difference.objects().keySet())));
-      return stage.withStages(changes);
+      return review(context, preconditions, stage, difference);
     }
+  }
+
+  private static Changes review(
+      DeployContext context,
+      Preconditions preconditions,
+      DesiredState stage,
+      Difference difference) {
+    preconditions.requireKnown(difference);
+    if (!TerminatingObjects.areAmong(difference)) {
+      preconditions.requirePossible(difference);
+    }
+    return new Review(context, stage, difference).changes(preconditions);
+  }
+
+  /** Refuses a deployment whose changes are not the approved ones. */
+  private void requireApproved(DesiredState stage, Difference difference) {
+    approval.ifPresent(
+        approved -> {
+          Changes now = review(context, preconditions, stage, difference);
+          if (!now.summary().approval().equals(approved)) {
+            throw new ApplyException(
+                FailureCode.NOT_APPROVED,
+                "Cluster '"
+                    + stage.plan().name()
+                    + "': its changes have the approval "
+                    + now.summary().approval()
+                    + " (expected: "
+                    + PrintableText.of(approved)
+                    + "), so the cluster or the specification has changed since; nothing was changed\n  fix: review the result of diff(...) again, and pass its summary().approval()");
+          }
+        });
   }
 
   /** Carries out stages until the cluster matches the specification. */
@@ -144,8 +175,10 @@ public final class ClusterDeployer {
     if (preconditions.reportingMissingPermissions(rendered, () -> lease.awaitOthers(tracker))) {
       return false;
     }
+    requireApproved(stage, difference);
     access.updatePlan(stage.plan());
     if (!lease.isAbandoned() && !DeploymentSteps.haveWork(context, access, difference)) {
+      approval = Optional.empty();
       new MeshTransition(context).check(rendered);
       finishStage(difference);
       return true;
@@ -155,14 +188,20 @@ public final class ClusterDeployer {
       return false;
     }
     preconditions.require(difference);
+    StepRisks.ofPatches(difference)
+        .forEach(risk -> tracker.warn("patches", "this deployment " + risk));
     try (Rollout rollout = new Rollout(context, access, stage, difference, lease)) {
       rollout.decommission().check();
+      if (!difference.of(Step.Kind.NAMESPACES).isEmpty()) {
+        approval = Optional.empty();
+      }
       DeploymentSteps.createNamespaces(rollout);
       preconditions.requireAccepted(difference);
       try (lease) {
         if (!lease.take(tracker)) {
           return false;
         }
+        approval = Optional.empty();
         DeploymentSteps.run(rollout);
         finishStage(rollout.difference());
         return true;

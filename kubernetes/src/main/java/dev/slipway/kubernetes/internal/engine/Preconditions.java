@@ -8,6 +8,7 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.Applier;
+import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -115,6 +116,7 @@ final class Preconditions {
     UnsupportedChanges.check(difference, planner.spec());
     RetainedVolumeCheck.check(difference.rendered(), difference.observed());
     RetainedVolumeCheck.checkRestart(difference);
+    NodeRacks.of(target, difference.rendered().plan()).ifPresent(NodeRacks::requirePossible);
     SecurityPlan.of(difference.rendered().plan())
         .ifPresent(
             security ->
@@ -191,6 +193,7 @@ final class Preconditions {
     permissions.addAll(RequiredPermissions.toDelete(difference.leftovers()));
     VolumeExpansion expansion = difference.volumeExpansion();
     permissions.addAll(expansion.permissions());
+    permissions.addAll(difference.claimAnnotations().permissions());
     requirePermissions(difference.rendered(), permissions);
     requireClientNamespaces(difference);
     expansion.dryRun(planner.spec().name(), target.client());

@@ -95,6 +95,7 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
     if (!before.isEmpty() || !workload.added().serverOptions().isEmpty()) {
       before.add(StartScript.SERVER_COMMAND);
     }
+    RackLookup.label(workload).ifPresent(label -> before.add(0, RackLookup.commands(workload)));
     return new KafkaEntrypoint(
         workload,
         readsNodeAddress,
@@ -157,7 +158,7 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
     Map<String, String> files = new TreeMap<>();
     files.put(
         logging.file(),
-        logging.text()
+        logging.text(workload.pod())
             + script.flatMap(StartScript::refusals).map(KafkaLogging::refusals).orElse(""));
     script.ifPresent(start -> files.put(StartScript.FILE, start.text()));
     joining(workload)
@@ -181,9 +182,12 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
 
   @Override
   public Map<String, Variable.Field> fields() {
-    return readsNodeAddress
-        ? Map.of(Advertised.OfMachine.VARIABLE, new Variable.Field("status.hostIP"))
-        : Map.of();
+    Map<String, Variable.Field> fields = new TreeMap<>();
+    if (readsNodeAddress) {
+      fields.put(Advertised.OfMachine.VARIABLE, new Variable.Field("status.hostIP"));
+    }
+    RackLookup.label(workload).map(RackLookup::fields).ifPresent(fields::putAll);
+    return fields;
   }
 
   @Override
@@ -207,10 +211,17 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
     // Omits the script's default -loggc, whose log files would fill the scratch folder.
     environment.put("EXTRA_ARGS", "-name kafkaServer");
     environment.put("KAFKA_LOG4J_OPTS", logging.option());
-    environment.put(optionsVariable(), CLASS_DATA + "-XX:+ExitOnOutOfMemoryError");
+    environment.put(optionsVariable(), CLASS_DATA + "-XX:+ExitOnOutOfMemoryError" + agent());
     environment.put("LOG_DIR", ContainerLayout.SCRATCH + "/logs");
     heap.ifPresent(option -> environment.put("KAFKA_HEAP_OPTS", option));
     return environment;
+  }
+
+  private String agent() {
+    if (NodeAgent.checksReplicas(workload)) {
+      return NodeAgent.CATCH_UP;
+    }
+    return workload.pod().jsonLogs() && logging.isLog4j1() ? NodeAgent.CLASS_PATH : "";
   }
 
   @Override
@@ -229,7 +240,9 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
 
   @Override
   public String probeCommand(int clientPort) {
-    return isBroker() ? answers(clientPort) : grows(workload.folder());
+    return isBroker()
+        ? answers(clientPort) + (NodeAgent.checksReplicas(workload) ? NodeAgent.PROBE : "")
+        : grows(workload.folder());
   }
 
   /**

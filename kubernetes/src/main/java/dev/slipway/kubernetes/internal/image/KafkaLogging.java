@@ -1,6 +1,13 @@
 package dev.slipway.kubernetes.internal.image;
 
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.PodSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * The logging configuration of brokers and controllers. They log to the container's output only.
@@ -8,7 +15,7 @@ import dev.slipway.core.model.KafkaSpec;
  * without limit. The log levels are those of the image.
  *
  * @param file the name of the file
- * @param text the content of the file
+ * @param text the content of the file, unless the user has chosen levels or a format
  * @param property the JVM system property for the file, up to its path
  */
 record KafkaLogging(String file, String text, String property) {
@@ -58,8 +65,50 @@ record KafkaLogging(String file, String text, String property) {
           """,
           "log4j2.configurationFile=");
 
+  private static final List<String> JSON_OF_LOG4J_2 =
+      List.of(
+          "appender.stdout.layout.type=PatternLayout",
+          "appender.stdout.layout.alwaysWriteExceptions=false",
+          "appender.stdout.layout.pattern={\"time\":\"%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX}\",\"level\":\"%p\",\"logger\":\"%enc{%c}{JSON}\",\"thread\":\"%enc{%t}{JSON}\","
+              + "\"message\":\"%enc{%m}{JSON}\",\"exception\":\"%enc{%ex}{JSON}\"}%n");
+
   static KafkaLogging of(String version) {
     return KafkaSpec.isSinceFour(version) ? LOG4J_2 : LOG4J_1;
+  }
+
+  boolean isLog4j1() {
+    return equals(LOG4J_1);
+  }
+
+  /** Returns the content of the file, with the levels and the format that the user has chosen. */
+  String text(PodSpec pod) {
+    Map<String, String> levels = new TreeMap<>(pod.logLevels());
+    levels.replaceAll((logger, level) -> level.toUpperCase(Locale.ROOT));
+    String root = Objects.requireNonNullElse(levels.remove("root"), "INFO");
+    List<String> lines = new ArrayList<>(text.replace("=INFO", "=" + root).lines().toList());
+    if (pod.jsonLogs()) {
+      lines.removeIf(line -> line.contains("stdout.layout"));
+      lines.addAll(
+          isLog4j1()
+              ? List.of("log4j.appender.stdout.layout=" + NodeAgent.JSON_LAYOUT)
+              : JSON_OF_LOG4J_2);
+    }
+    levels.forEach(
+        (logger, level) -> {
+          if (isLog4j1()) {
+            lines.add("log4j.logger." + logger + "=" + level);
+          } else {
+            // A later line with the same key replaces the level of a logger that the file has.
+            String key =
+                lines.stream()
+                    .filter(line -> line.startsWith("logger.") && line.endsWith(".name=" + logger))
+                    .map(line -> line.substring(0, line.indexOf(".name=")))
+                    .findFirst()
+                    .orElse("logger.own" + lines.size());
+            lines.addAll(List.of(key + ".name=" + logger, key + ".level=" + level));
+          }
+        });
+    return String.join("\n", lines) + "\n";
   }
 
   /** Returns the JVM option that selects the configuration. */

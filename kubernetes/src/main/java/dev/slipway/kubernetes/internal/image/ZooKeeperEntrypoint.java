@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.plan.NodePlan;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,13 @@ final class ZooKeeperEntrypoint implements ImageEntrypoint {
   private static final long GRACE_SECONDS = 30;
 
   private final String data;
+  private final PodSpec pod;
   private final List<String> preparation;
 
   ZooKeeperEntrypoint(Workload workload) {
     this.preparation = workload.added().preparation();
     this.data = workload.folder();
+    this.pod = workload.pod();
   }
 
   @Override
@@ -49,7 +52,7 @@ final class ZooKeeperEntrypoint implements ImageEntrypoint {
 
   @Override
   public Map<String, String> commonFiles() {
-    return Map.of(ZooKeeperLogging.FILE, ZooKeeperLogging.text());
+    return Map.of(ZooKeeperLogging.FILE, ZooKeeperLogging.text(pod));
   }
 
   @Override

@@ -1,5 +1,12 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.model.PodSpec;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /** The Logback configuration of ZooKeeper servers, which log to the container's output. */
 final class ZooKeeperLogging {
   /** The name of the file. */
@@ -15,7 +22,27 @@ final class ZooKeeperLogging {
    *     href="https://github.com/apache/zookeeper/blob/release-3.9.4/conf/logback.xml">ZooKeeper
    *     3.9.4: conf/logback.xml</a>
    */
-  static String text() {
+  static String text(PodSpec pod) {
+    Map<String, String> levels = new TreeMap<>(pod.logLevels());
+    levels.replaceAll((logger, level) -> level.toUpperCase(Locale.ROOT));
+    String root = Objects.requireNonNullElse(levels.remove("root"), "INFO");
+    String loggers =
+        levels.entrySet().stream()
+            .map(
+                logger ->
+                    "<logger name=\"%s\" level=\"%s\"/>\n  "
+                        .formatted(logger.getKey(), logger.getValue()))
+            .collect(Collectors.joining());
+    String text =
+        plain().replace("<root level=\"INFO\">", loggers + "<root level=\"" + root + "\">");
+    return pod.jsonLogs()
+        ? text.replaceFirst(
+            "(?s)<encoder>.*</encoder>",
+            "<encoder class=\"ch.qos.logback.classic.encoder.JsonEncoder\"/>")
+        : text;
+  }
+
+  private static String plain() {
     return """
     <configuration>
       <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">

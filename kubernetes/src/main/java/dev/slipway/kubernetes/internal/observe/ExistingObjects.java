@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.manifest.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
@@ -54,12 +55,11 @@ public final class ExistingObjects {
       for (Class<? extends HasMetadata> kind : kinds(version)) {
         calls.add(
             () ->
-                client
-                    .resources(kind)
-                    .inNamespace(namespace)
-                    .withLabels(Ownership.selector(cluster))
-                    .list()
-                    .getItems());
+                PagedList.of(
+                    client
+                        .resources(kind)
+                        .inNamespace(namespace)
+                        .withLabels(Ownership.selector(cluster))));
       }
     }
     List<HasMetadata> found = new ArrayList<>();

@@ -6,6 +6,7 @@ import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PlatformOptions;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.mesh.MeshInspection;
@@ -146,7 +147,7 @@ public final class FactsReader {
    */
   private List<MachineFacts> kubernetesNodes() {
     try {
-      return NodeReader.of(client.nodes().list().getItems());
+      return NodeList.read(client);
     } catch (KubernetesClientException e) {
       requireForbidden(e);
       // The plan then requires the user to set the hosts.
@@ -203,7 +204,10 @@ public final class FactsReader {
   private Set<Integer> taken(ClusterSpec spec) {
     Set<Integer> taken = new TreeSet<>();
     try {
-      for (Service service : client.services().inAnyNamespace().list().getItems()) {
+      for (Service service :
+          PagedList.of(
+              client.services().inAnyNamespace(),
+              page -> page.stream().filter(one -> !nodePorts(one).isEmpty()).toList())) {
         boolean own =
             Ownership.isOf(spec.name(), service)
                 && service.getMetadata().getNamespace().equals(spec.namespaces().kafka());

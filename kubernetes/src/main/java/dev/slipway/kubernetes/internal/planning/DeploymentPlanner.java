@@ -5,6 +5,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.core.planning.internal.check.LimitChecks;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.mesh.MeshInspection;
@@ -31,10 +32,14 @@ public final class DeploymentPlanner {
 
   public DeploymentPlanner(ClusterSpec spec, TargetContext target) {
     // The specification of an attached cluster may have the stage of an interrupted migration.
+    LimitChecks.require(spec, "kubernetes");
     this.spec =
-        spec.security().isPresent()
-            ? spec.toBuilder().security(security -> security.migrationStage(0)).build()
-            : spec;
+        new FormerHeap(
+                target.client(),
+                spec.security().isPresent()
+                    ? spec.toBuilder().security(security -> security.migrationStage(0)).build()
+                    : spec)
+            .kept();
     this.target = target;
     this.reader = new FactsReader(target);
     this.migrations = new MigrationPlanner(this.spec, target, reader);

@@ -35,7 +35,20 @@ final class SecurityMigration implements StagedChange {
     if (first == last) {
       return List.of();
     }
-    List<Step> description = List.of(restarts(Math.abs(last - first), last));
+    Step restarts = restarts(Math.abs(last - first), last);
+    List<Step> description =
+        last > 0
+            ? List.of(restarts)
+            : List.of(
+                restarts,
+                new Step(
+                    Step.Kind.UNSECURE,
+                    "",
+                    List.of(
+                        new Change(
+                            Action.REMOVE,
+                            "TLS, authentication and permissions",
+                            "the specification lacks secured(...)"))));
     return Stream.concat(
             IntStream.iterate(first, number -> number != last, number -> number + direction)
                 .mapToObj(

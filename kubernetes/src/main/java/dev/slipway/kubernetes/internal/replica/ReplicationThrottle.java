@@ -42,7 +42,14 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
     keep(
         replicas,
         moves.stream().map(PartitionReplicas::topic).toList(),
-        () -> replicas.place(moves, tracker.left(), left));
+        () ->
+            replicas.place(
+                moves,
+                tracker.limit(),
+                count -> {
+                  tracker.beginAnew();
+                  left.accept(count);
+                }));
   }
 
   /**

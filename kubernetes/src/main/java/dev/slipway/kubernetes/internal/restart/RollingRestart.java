@@ -10,6 +10,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.PodReadinessAwaiter;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,16 +19,22 @@ import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Restarts the pods whose configuration or template has changed.
  *
- * <p>Pods that don't serve are restarted at once. The others follow one at a time, in the order and
- * under the conditions of the {@link RestartPolicy}. A pod without a volume that has served before
- * and may recover without a restart is not restarted at once, since its data may be needed.
+ * <p>Pods that don't serve are restarted at once, but a broker first completes the recovery of its
+ * logs, and one that Kafka still uses counts as serving. The others follow one at a time, in the
+ * order and under the conditions of the {@link RestartPolicy}. A pod without a volume that has
+ * served before and may recover without a restart is not restarted at once, since its data may be
+ * needed.
  */
 public final class RollingRestart {
   /** The time in which a failed readiness probe is repeated, or a quorum elects a new leader. */
@@ -40,6 +47,8 @@ public final class RollingRestart {
   private final KubernetesAccess access;
   private final PreRestartHook precautions;
   private final SequentialRestart turns;
+  private int total;
+  private int begun;
 
   public RollingRestart(
       KubernetesClient client,
@@ -63,13 +72,24 @@ public final class RollingRestart {
    * @param outdated the names of the nodes to restart
    */
   public void run(WorkloadPlan workload, Collection<String> outdated) {
+    await.logsLoaded(
+        outdated.stream()
+            .filter(name -> workload.nodes().stream().anyMatch(node -> node.name().equals(name)))
+            .toList());
     await.recovered(outdated, RECOVERY);
     List<NodePlan> nodes =
         workload.nodes().stream().filter(node -> outdated.contains(node.name())).toList();
+    Set<Integer> registered = registered(workload, nodes);
     List<NodePlan> idle =
         nodes.stream()
-            .filter(node -> !await.serves(node.name()) && !mayBeNeeded(workload, node))
+            .filter(
+                node ->
+                    !await.serves(node.name())
+                        && !mayBeNeeded(workload, node)
+                        && !registered.contains(node.id()))
             .toList();
+    total = nodes.size();
+    begun = 0;
     if (!idle.isEmpty()) {
       restart(workload, idle);
     }
@@ -82,7 +102,7 @@ public final class RollingRestart {
       }
     }
     if (!serving.isEmpty()) {
-      requireRecovered(serving);
+      requireRecovered(serving.stream().filter(node -> mayBeNeeded(workload, node)).toList());
       precautions.beforeRestart(workload);
       try (RestartPolicy policy = RestartPolicy.of(workload, access, await::serves)) {
         turns.restartAll(
@@ -103,7 +123,38 @@ public final class RollingRestart {
    * processes are killed, since a broker without metadata can't complete its shutdown.
    */
   public void killAndRestart(WorkloadPlan workload) {
+    total = workload.replicas();
+    begun = 0;
     restart(workload, workload.nodes(), pod -> pod.withGracePeriod(1).delete());
+  }
+
+  /**
+   * Returns the running brokers that Kafka uses although they aren't ready, as when they are busy
+   * or catch up.
+   */
+  private Set<Integer> registered(WorkloadPlan workload, List<NodePlan> nodes) {
+    Map<String, Pod> pods = watch.pods();
+    Set<Integer> running =
+        nodes.stream()
+            .filter(
+                node ->
+                    !await.serves(node.name())
+                        && Optional.ofNullable(pods.get(node.name()))
+                            .filter(PodHealth::runs)
+                            .isPresent())
+            .map(NodePlan::id)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (workload.role() != NodeRole.BROKER
+        || running.isEmpty()
+        || workload.nodes().stream().noneMatch(node -> await.serves(node.name()))) {
+      return Set.of();
+    }
+    try (ClusterAdmin admin = access.admin()) {
+      running.retainAll(admin.replicas().racks().keySet());
+      return running;
+    } catch (IllegalStateException brokersUnavailable) {
+      return Set.of();
+    }
   }
 
   /** Checks whether a restart would lose data of a node that may recover without one. */
@@ -163,6 +214,8 @@ public final class RollingRestart {
     precautions.requireLease();
     Map<String, Pod> before = watch.pods();
     for (NodePlan node : nodes) {
+      begun++;
+      tracker.report("rollout", workload.role().word() + " " + begun + " of " + total);
       tracker.report("restart", node.name());
       deletion.accept(
           client.pods().inNamespace(workload.identity().namespace()).withName(node.name()));
@@ -170,6 +223,7 @@ public final class RollingRestart {
     for (NodePlan node : nodes) {
       Pod old = before.get(node.name());
       await.servingAnew(node.name(), old == null ? "" : old.getMetadata().getUid());
+      tracker.reach(List.of(node.name(), access.plan().spec()));
       settings.afterStart(workload.role(), node.id());
     }
   }

@@ -1,7 +1,10 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +25,11 @@ import java.util.TreeSet;
  */
 public final class DeploymentAnnotations {
   public static final String FIELD_MANAGER = Ownership.FIELD_MANAGER + "-notes";
+
+  /**
+   * The length above which a text is stored as binary data. All annotations together hold 256 KiB.
+   */
+  private static final int LONGEST_ANNOTATION = 16 * 1024;
 
   private final Resource<ConfigMap> owner;
 
@@ -99,8 +108,28 @@ public final class DeploymentAnnotations {
     public Set<String> of(ConfigMap owner) {
       return Optional.ofNullable(owner.getMetadata().getAnnotations())
           .flatMap(annotations -> Optional.ofNullable(annotations.get(annotation)))
+          .or(() -> compressed(owner))
           .map(words -> Set.of(words.split(" ", -1)))
           .orElse(Set.of());
+    }
+
+    private String file() {
+      return annotation.substring(annotation.indexOf('/') + 1) + ".gz";
+    }
+
+    private Optional<String> compressed(ConfigMap owner) {
+      String encoded = owner.getBinaryData() == null ? null : owner.getBinaryData().get(file());
+      try {
+        return encoded == null ? Optional.empty() : Optional.of(CompressedText.decode(encoded));
+      } catch (IOException e) {
+        throw new ApplyException(
+            FailureCode.STATE_UNREADABLE,
+            Ownership.named(owner)
+                + ": "
+                + file()
+                + " is damaged (expected: the format gzip)\n  fix: restore or delete this key",
+            e);
+      }
     }
   }
 
@@ -116,15 +145,19 @@ public final class DeploymentAnnotations {
   public void write(AnnotationKey note, Set<String> words) {
     ConfigMap there = owner.get();
     if (there != null && !note.of(there).equals(words)) {
+      String text = String.join(" ", new TreeSet<>(words));
+      boolean isLong = text.length() > LONGEST_ANNOTATION;
       Map<String, ?> annotation =
-          Collections.singletonMap(
-              note.annotation, words.isEmpty() ? null : String.join(" ", new TreeSet<>(words)));
+          Collections.singletonMap(note.annotation, words.isEmpty() || isLong ? null : text);
+      Map<String, ?> file =
+          Collections.singletonMap(note.file(), isLong ? CompressedText.encode(text) : null);
       owner.patch(
           new PatchContext.Builder()
               .withPatchType(PatchType.JSON_MERGE)
               .withFieldManager(FIELD_MANAGER)
               .build(),
-          Serialization.asJson(Map.of("metadata", Map.of("annotations", annotation))));
+          Serialization.asJson(
+              Map.of("metadata", Map.of("annotations", annotation), "binaryData", file)));
     }
   }
 }

@@ -4,6 +4,8 @@ import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.kubernetes.change.Progress;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -16,6 +18,7 @@ public final class ProgressTracker {
 
   private volatile TimeLimit limit;
   private final Consumer<? super Progress> listener;
+  private final Set<Object> milestones = ConcurrentHashMap.newKeySet();
   private volatile Duration before = Duration.ZERO;
 
   public ProgressTracker(Duration limit, Consumer<? super Progress> listener) {
@@ -46,6 +49,16 @@ public final class ProgressTracker {
     limit = TimeLimit.in(limit.limit());
   }
 
+  /**
+   * Begins the time limit anew if a milestone is reached for the first time. A repeated one is no
+   * progress.
+   */
+  public void reach(Object milestone) {
+    if (milestones.add(milestone)) {
+      beginAnew();
+    }
+  }
+
   Duration elapsed() {
     return before.plus(limit.elapsed());
   }
@@ -73,5 +86,11 @@ public final class ProgressTracker {
     Progress progress = new Progress(phase, message, elapsed());
     LOG.info("{}", progress);
     listener.accept(progress);
+  }
+
+  /** Reports something that the caller may not intend, also as a warning in the log. */
+  public void warn(String phase, String message) {
+    LOG.warn("{}", message);
+    report(phase, message);
   }
 }

@@ -7,6 +7,7 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.FirstStarts;
 import dev.slipway.kubernetes.internal.image.DataValidation;
@@ -33,6 +34,13 @@ final class ApplyConfiguration implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.OBJECTS, difference);
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    return NodeRacks.of(cluster.context().target(), cluster.plan())
+        .filter(racks -> !racks.changes().isEmpty())
+        .isPresent();
   }
 
   @Override
@@ -81,6 +89,7 @@ final class ApplyConfiguration implements DeploymentStep {
     }
     ZooKeeperResizer.begin(plan.spec(), deployed, notes);
     context.applier().apply(difference.of(Kind.OBJECTS));
+    NodeRacks.of(context.target(), plan).ifPresent(NodeRacks::update);
     for (WorkloadPlan nodes : DataValidation.of(plan)) {
       FirstStarts.exempt(nodes, difference.observed())
           .ifPresent(new ExemptNodes(client, nodes)::write);

@@ -5,16 +5,23 @@ import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Requests more storage for existing volumes. */
 final class ExpandVolumes implements DeploymentStep {
   @Override
   public List<Step> changes(Difference difference) {
-    return DeploymentSteps.step(Kind.VOLUMES, "", difference.volumeExpansion().changes());
+    return Stream.of(
+            DeploymentSteps.step(
+                Kind.OBJECTS, "of volumes", difference.claimAnnotations().changes()),
+            DeploymentSteps.step(Kind.VOLUMES, "", difference.volumeExpansion().changes()))
+        .flatMap(List::stream)
+        .toList();
   }
 
   @Override
   public void run(Rollout rollout) {
+    rollout.difference().claimAnnotations().run(rollout.context().client());
     VolumeExpansion expansion = rollout.difference().volumeExpansion();
     if (expansion.isNeeded()) {
       DeployContext context = rollout.context();

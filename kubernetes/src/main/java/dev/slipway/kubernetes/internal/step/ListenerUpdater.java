@@ -118,12 +118,14 @@ public final class ListenerUpdater {
   }
 
   /**
-   * Reads the differences between the running Kafka and its files and plan, if no object has to
-   * change. Values that can't be read are left out, because a broker doesn't serve, or because the
-   * account may not forward its ports.
+   * Reads the differences between the running Kafka and its files and plan. Values that can't be
+   * read are left out, because a broker doesn't serve, or because the account may not forward its
+   * ports.
+   *
+   * @param isReachable whether the running brokers have the planned listeners
    */
-  public ConfigurationDrift drift(Difference difference) {
-    if (!DeploymentSteps.changes(difference).isEmpty() || !difference.brokersAreReady()) {
+  public ConfigurationDrift drift(Difference difference, boolean isReachable) {
+    if (!difference.brokersAreReady() || !isReachable) {
       return ConfigurationDrift.NONE;
     }
     try (KubernetesAccess access = new KubernetesAccess(target, difference.rendered().plan())) {

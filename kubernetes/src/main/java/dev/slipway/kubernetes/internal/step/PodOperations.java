@@ -2,6 +2,8 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.await.BrokerProgress;
 import dev.slipway.kubernetes.internal.await.MonitoringAwaiter;
 import dev.slipway.kubernetes.internal.await.NodeDiagnosis;
 import dev.slipway.kubernetes.internal.await.PodReadinessAwaiter;
@@ -12,6 +14,7 @@ import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.restart.RollingRestart;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Watches the pods of a cluster, waits for them, and restarts them.
@@ -30,12 +33,15 @@ public record PodOperations(
     DeployContext context = rollout.context();
     ClusterPlan plan = rollout.plan();
     PodWatch watch = PodWatch.open(context.client(), plan.name(), PodNames.namespaces(plan));
+    Optional<NodeRacks> racks = NodeRacks.of(context.target(), plan);
     PodReadinessAwaiter readiness =
         new PodReadinessAwaiter(
             plan,
             watch,
             context.tracker(),
-            new NodeDiagnosis(context.client(), plan, rollout.access(), watch));
+            new NodeDiagnosis(context.client(), plan, rollout.access(), watch),
+            new BrokerProgress(context.client(), rollout.access(), watch, context.tracker()),
+            pods -> racks.ifPresent(file -> file.updateFor(pods)));
     return new PodOperations(
         rollout.difference(),
         watch,

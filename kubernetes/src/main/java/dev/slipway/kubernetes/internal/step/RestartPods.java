@@ -70,7 +70,7 @@ final class RestartPods implements DeploymentStep {
     }
     Map<String, Pod> pods = difference.pods();
     return OutdatedPods.of(difference.rendered(), role, pods, difference.observed()).contains(pod)
-        ? "it was created with another template or configuration"
+        ? OutdatedPods.REASON
         : "the only "
             + OutdatedPods.quorumNode(difference.rendered())
             + " restarts and has no volume, so the cluster begins anew";

@@ -87,12 +87,14 @@ public final class SecurityUpdater {
   }
 
   /**
-   * Returns the difference with the changes of credentials, and with those of brokers if no pod has
-   * to restart.
+   * Returns the difference with the changes of credentials, and with those of brokers if they are
+   * ready.
+   *
+   * @param isReachable whether the running brokers have the planned listeners
    */
-  public Difference compare(Difference difference, TargetContext target) {
+  public Difference compare(Difference difference, TargetContext target, boolean isReachable) {
     List<Change> ofBrokers = List.of();
-    if (difference.brokersAreReady() && difference.outdated().isEmpty()) {
+    if (difference.brokersAreReady() && isReachable) {
       try (KubernetesAccess access = new KubernetesAccess(target, plan.cluster());
           ClusterAdmin admin = access.admin()) {
         ofBrokers = brokerChanges(access, admin);
@@ -142,13 +144,7 @@ public final class SecurityUpdater {
    * present them.
    */
   public Map<String, BigInteger> renew(KubernetesAccess access) {
-    if (!plan.caGenerations().stream().allMatch(store.read()::hasCa)) {
-      throw new ApplyException(
-          FailureCode.CREDENTIALS_UNAVAILABLE,
-          "Secret "
-              + new CredentialSecrets(plan).ofCas()
-              + " is missing or outdated (expected: the CA of the running nodes)\n  fix: restore it");
-    }
+    requireCas();
     sources.awaitCertificates(tracker);
     Credentials former = store.read();
     store.writeCertificates(former.with(sources.complete(former, Instant.MAX).files()));
@@ -262,5 +258,38 @@ public final class SecurityUpdater {
 
   private StoredUsers users(Credentials stored, KubernetesAccess access) {
     return new StoredUsers(plan, stored, annotations.read(AnnotationKey.PRINCIPALS), access);
+  }
+
+  /**
+   * Renews the certificates that are due, reads the signing keys, and returns the changes.
+   * Passwords stay.
+   */
+  public List<Change> renewDue(KubernetesAccess access) {
+    requireCas();
+    sources.awaitCertificates(tracker);
+    Credentials former = store.read();
+    List<Change> changes =
+        new ArrayList<>(
+            store.writeCertificates(former.with(sources.complete(former, Instant.now()).files())));
+    withBrokers(
+        access,
+        admin -> {
+          Map<String, String> outdated =
+              new CertificateReloader(plan, access, admin).differences(store.read());
+          outdated.forEach(
+              (object, reason) -> changes.add(new Change(Action.PATCH, object, reason)));
+          return outdated.isEmpty() ? Map.of() : reload(former, access, admin);
+        });
+    return changes;
+  }
+
+  private void requireCas() {
+    if (!plan.caGenerations().stream().allMatch(store.read()::hasCa)) {
+      throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
+          "Secret "
+              + new CredentialSecrets(plan).ofCas()
+              + " is missing or outdated (expected: the CA of the running nodes)\n  fix: restore it");
+    }
   }
 }

@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,7 +110,10 @@ class ApplierTest {
     assertThat(changes(wanted)).isEmpty();
     assertThat(changes(configMap("once", "other")).values())
         .extracting(Change::why)
-        .containsExactly("its manifest has changed");
+        .singleElement()
+        .asString()
+        .startsWith("data.key ")
+        .contains(" → ");
   }
 
   @Test

@@ -38,7 +38,8 @@ record PublishedModule(String name, Path classes) {
         Stream<Path> files = Files.walk(classes.resolve("dev"))) {
       List<Class<?>> types = new ArrayList<>();
       for (Path file : files.filter(file -> file.toString().endsWith(".class")).toList()) {
-        if (!file.endsWith("package-info.class")) {
+        // The classes of the agent need the libraries of a broker.
+        if (!file.endsWith("package-info.class") && !className(file).contains(".internal.agent.")) {
           types.add(Class.forName(className(file), false, loader));
         }
       }

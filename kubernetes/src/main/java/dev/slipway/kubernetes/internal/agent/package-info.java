@@ -1,0 +1,8 @@
+/**
+ * Classes that run in the JVM of a Kafka node, with nothing but its class path. Each is a single
+ * class file, and uses only what Java 11 has.
+ */
+@NullMarked
+package dev.slipway.kubernetes.internal.agent;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,161 @@
+package dev.slipway.kubernetes.internal.await;
+
+import dev.slipway.core.plan.BrokerPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.ClusterAdmin.Backlog;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.pods.LogRecovery;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.pods.PodLog;
+import dev.slipway.kubernetes.internal.pods.PodWatch;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Watches brokers that run but aren't ready. While one recovers its logs or catches up, it reports
+ * that and begins the time limit anew.
+ */
+public final class BrokerProgress {
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration STALL = Duration.ofMinutes(1);
+  private static final int LINES = 200;
+
+  private final KubernetesClient client;
+  private final KubernetesAccess access;
+  private final PodWatch watch;
+  private final ProgressTracker tracker;
+  private final Map<String, Backlog> least = new ConcurrentHashMap<>();
+  private final Map<String, TimeLimit> stalls = new ConcurrentHashMap<>();
+  private final Set<String> restarted = ConcurrentHashMap.newKeySet();
+  private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+  private TimeLimit pause = TimeLimit.in(INTERVAL);
+
+  public BrokerProgress(
+      KubernetesClient client, KubernetesAccess access, PodWatch watch, ProgressTracker tracker) {
+    this.client = client;
+    this.access = access;
+    this.watch = watch;
+    this.tracker = tracker;
+  }
+
+  /** Begins a check if one is due. It has its own thread, since brokers may not respond. */
+  public void poll() {
+    if (!running.isDone() || !pause.passed()) {
+      return;
+    }
+    pause = TimeLimit.in(INTERVAL);
+    Map<String, Pod> pods = watch.pods();
+    running =
+        CompletableFuture.runAsync(
+            () -> check(pods),
+            work -> {
+              Thread thread = new Thread(work, "slipway-progress");
+              thread.setDaemon(true);
+              thread.start();
+            });
+  }
+
+  private void check(Map<String, Pod> pods) {
+    for (BrokerPlan broker : access.plan().brokers()) {
+      Pod pod = pods.get(broker.name());
+      if (pod == null
+          || !PodHealth.runs(pod)
+          || PodHealth.isReady(pod)
+          || pod.isMarkedForDeletion()) {
+        continue;
+      }
+      Optional<String> recovery = recovery(broker.name());
+      if (recovery.isPresent()) {
+        // A broker that fails in each recovery makes no progress.
+        if (restarts(pod) < 2) {
+          tracker.reach(recovery.get());
+        }
+        tracker.report("await", broker.name() + ": it recovers its logs");
+      } else if (access.plan().brokers().stream().anyMatch(other -> watch.isReady(other.name()))) {
+        try (ClusterAdmin admin = access.admin()) {
+          admin
+              .backlog(broker.id())
+              .filter(backlog -> backlog.replicas() > 0)
+              .ifPresent(
+                  backlog -> {
+                    report(pod, backlog);
+                    restartIfStalled(broker, pod, admin);
+                  });
+        }
+      }
+    }
+  }
+
+  private static int restarts(Pod pod) {
+    return pod.getStatus().getContainerStatuses().stream()
+        .mapToInt(ContainerStatus::getRestartCount)
+        .max()
+        .orElse(0);
+  }
+
+  private void report(Pod pod, Backlog now) {
+    Backlog before = least.get(pod.getMetadata().getUid());
+    if (before == null || now.replicas() < before.replicas() || now.bytes() < before.bytes()) {
+      least.put(
+          pod.getMetadata().getUid(),
+          before == null
+              ? now
+              : new Backlog(
+                  Math.min(now.replicas(), before.replicas()),
+                  Math.min(now.bytes(), before.bytes())));
+      stalls.put(pod.getMetadata().getUid(), TimeLimit.in(STALL));
+      if (before != null) {
+        tracker.beginAnew();
+      }
+    }
+    tracker.report("await", pod.getMetadata().getName() + ": " + now);
+  }
+
+  /**
+   * Restarts a broker once that doesn't catch up during a migration. The controllers take over
+   * while the last broker starts, and it can then stay out of sync. They send all states again to a
+   * broker that registers.
+   */
+  private void restartIfStalled(BrokerPlan broker, Pod pod, ClusterAdmin admin) {
+    TimeLimit stall = stalls.get(pod.getMetadata().getUid());
+    if (access.plan().spec().migration().isPresent()
+        && stall != null
+        && stall.passed()
+        && admin.whyNotRestart(broker.id()).isEmpty()
+        && restarted.add(broker.name())) {
+      tracker.report("restart", broker.name() + ", since it doesn't catch up");
+      client.resource(pod).delete();
+      tracker.beginAnew();
+    }
+  }
+
+  /** Checks whether a broker runs and is loading its logs. */
+  public boolean recovers(String node) {
+    return access.plan().workloadOf(node).role() == NodeRole.BROKER
+        && Optional.ofNullable(watch.pods().get(node))
+            .filter(pod -> PodHealth.runs(pod) && !PodHealth.isReady(pod) && restarts(pod) < 2)
+            .isPresent()
+        && recovery(node).isPresent();
+  }
+
+  private Optional<String> recovery(String broker) {
+    return LogRecovery.in(
+        PodLog.tail(
+            client,
+            PodNames.namespace(access.plan(), NodeRole.BROKER),
+            broker,
+            NodeRole.BROKER,
+            LINES));
+  }
+}

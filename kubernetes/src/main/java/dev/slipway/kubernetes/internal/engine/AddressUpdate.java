@@ -1,0 +1,198 @@
+package dev.slipway.kubernetes.internal.engine;
+
+import dev.slipway.core.plan.BrokerPlan;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerEndpoints;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.apply.Applier;
+import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
+import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
+import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.step.DeploymentSteps;
+import dev.slipway.kubernetes.internal.step.ListenerUpdater;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Updates the addresses of brokers according to the specification that was deployed last, which may
+ * come from another process. If anything but addresses has to change, this is left to a deployment.
+ */
+final class AddressUpdate {
+  private static final String MISSING =
+      "an address is missing; brokers advertise the last one until a new one is assigned";
+  private static final String NOT_ALONE =
+      "not only addresses have changed; deploy to apply the changes";
+
+  private final TargetContext target;
+  private final KubernetesAccess access;
+  private final RequestExecutor requests;
+  private final ProgressTracker tracker;
+  private final Applier applier;
+  private final ListenerUpdater advertising;
+
+  AddressUpdate(
+      TargetContext target,
+      KubernetesAccess access,
+      RequestExecutor requests,
+      ProgressTracker tracker) {
+    this.target = target;
+    this.access = access;
+    this.requests = requests;
+    this.tracker = tracker;
+    this.applier = new Applier(target.client(), requests, tracker, target.options().force());
+    this.advertising = new ListenerUpdater(target, requests, tracker);
+  }
+
+  private Optional<Difference> read() {
+    return DeployedSpec.read(
+            target, access.plan().name(), PodNames.namespace(access.plan(), NodeRole.BROKER))
+        .map(
+            spec ->
+                new ClusterStateReader(target, requests, applier)
+                    .read(new DeploymentPlanner(spec, target).next().rendered()));
+  }
+
+  /** Updates the addresses, and takes the Lease if files have to change. */
+  void follow() {
+    read().ifPresent(this::follow);
+  }
+
+  private void follow(Difference difference) {
+    RenderedPlan wanted = difference.rendered();
+    Changes changes = DeploymentSteps.changes(difference);
+    if (wanted.plan().awaitsAddresses()) {
+      tracker.report("follow", MISSING);
+    } else if (changes.isEmpty()) {
+      // The files may already contain addresses that brokers don't use yet, after an attempt that
+      // failed.
+      reaching(wanted.plan(), advertising::update);
+    } else if (!areOnlyListeners(changes, difference)) {
+      tracker.report("follow", NOT_ALONE);
+    } else {
+      try (ClusterLease lease = target.lease(wanted.plan(), ClusterDeployer.purpose(wanted))) {
+        if (!lease.awaitOthers(tracker) && lease.take(tracker)) {
+          lease.requireHeld(changes.steps().stream().map(Step::title).toList());
+          write(difference);
+          return;
+        }
+      }
+      follow();
+    }
+  }
+
+  private void write(Difference difference) {
+    reaching(
+        difference.rendered().plan(),
+        reached -> advertising.update(reached, () -> applier.apply(difference.of(Kind.OBJECTS))));
+  }
+
+  /**
+   * Updates the addresses while the caller holds the Lease, and returns the changes.
+   *
+   * @param before receives the plan with the new addresses before brokers advertise them
+   */
+  List<Change> run(Consumer<ClusterPlan> before) {
+    Difference difference = read().orElseThrow();
+    ClusterPlan wanted = difference.rendered().plan();
+    Changes changes = DeploymentSteps.changes(difference);
+    if (wanted.awaitsAddresses()) {
+      return List.of(new Change(Action.REFUSE, "all brokers", MISSING));
+    }
+    if (changes.isEmpty()) {
+      Changes drift =
+          DeploymentSteps.changes(
+              difference.with(
+                  new ConfigurationDrift(
+                      advertising.drift(difference, true).addresses(), Map.of(), Map.of())));
+      if (!drift.isEmpty()) {
+        before.accept(wanted);
+        reaching(wanted, advertising::update);
+      }
+      return drift.changes();
+    }
+    if (areOnlyListeners(changes, difference) && StepRisks.ofPatches(difference).isEmpty()) {
+      before.accept(wanted);
+      write(difference);
+      return changes.changes();
+    }
+    return addresses(wanted).equals(addresses(access.plan()))
+        ? List.of()
+        : List.of(new Change(Action.REFUSE, "all brokers", NOT_ALONE));
+  }
+
+  private static List<List<ListenerEndpoints>> addresses(ClusterPlan plan) {
+    return plan.brokers().stream().map(BrokerPlan::listeners).toList();
+  }
+
+  /** Checks whether only listeners of running brokers and their files have to change. */
+  private static boolean areOnlyListeners(Changes changes, Difference difference) {
+    return difference.changesListeners()
+        && changes.steps().stream()
+            .allMatch(step -> step.kind() == Kind.OBJECTS || step.kind() == Kind.ADVERTISE)
+        && difference.of(Kind.OBJECTS).stream()
+            .allMatch(object -> object instanceof ConfigMap || object instanceof Secret);
+  }
+
+  /**
+   * Runs an update with access to all brokers. Another process may have deployed a different number
+   * of brokers, for which the existing access forwards no ports.
+   */
+  private void reaching(ClusterPlan now, Consumer<KubernetesAccess> work) {
+    if (now.brokers().size() == access.plan().brokers().size()) {
+      access.updatePlan(now);
+      forAll(access, work);
+      return;
+    }
+    try (KubernetesAccess anew = new KubernetesAccess(target, now)) {
+      forAll(anew, work);
+    }
+  }
+
+  /**
+   * Runs an update, and throws if a broker was down before or is down afterwards. The attempt is
+   * then repeated, since only running brokers can be updated, and there is no event for the return
+   * of a broker.
+   */
+  private static void forAll(KubernetesAccess reached, Consumer<KubernetesAccess> work) {
+    Optional<String> before = whyNotComplete(reached);
+    work.accept(reached);
+    before
+        .or(() -> whyNotComplete(reached))
+        .ifPresent(
+            why -> {
+              throw new IllegalStateException("not every broker has its new address: " + why);
+            });
+  }
+
+  /**
+   * Returns the reason why not all brokers are registered; empty if they are, or if their listeners
+   * can't change while they run.
+   */
+  private static Optional<String> whyNotComplete(KubernetesAccess reached) {
+    if (!reached.plan().listenersChangeLive()) {
+      return Optional.empty();
+    }
+    try (ClusterAdmin admin = reached.admin()) {
+      return admin.whyNotComplete(reached.plan().brokers().size());
+    }
+  }
+}

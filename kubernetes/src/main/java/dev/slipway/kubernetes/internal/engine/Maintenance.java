@@ -1,0 +1,61 @@
+package dev.slipway.kubernetes.internal.engine;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.step.SecurityUpdater;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Does the recurring work of a running cluster from its stored plan, while it holds the Lease. */
+public final class Maintenance {
+  private static final String PURPOSE = "scheduled maintenance";
+
+  private Maintenance() {}
+
+  /**
+   * Returns the changes that were made.
+   *
+   * @param deployed reads the plan that was deployed last
+   */
+  public static Changes run(TargetContext target, Supplier<ClusterPlan> deployed) {
+    ProgressTracker tracker = target.begin();
+    try (ClusterLease lease = target.lease(deployed.get(), PURPOSE);
+        RequestExecutor requests = new RequestExecutor()) {
+      lease.takeInTurn(tracker);
+      lease.requireHeld(List.of(PURPOSE));
+      // Another deployment may have changed the plan during the wait.
+      ClusterPlan plan = deployed.get();
+      try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
+        List<Change> credentials = new ArrayList<>();
+        Consumer<ClusterPlan> renew =
+            next ->
+                SecurityUpdater.of(target, next, tracker)
+                    .ifPresent(security -> credentials.addAll(security.renewDue(access)));
+        renew.accept(plan);
+        Optional<NodeRacks> racks = NodeRacks.of(target, plan);
+        List<Change> ofRacks = racks.map(NodeRacks::changes).orElse(List.of());
+        racks.ifPresent(NodeRacks::update);
+        List<Change> addresses = new AddressUpdate(target, access, requests, tracker).run(renew);
+        return new Changes(
+            Stream.of(
+                    new Step(Step.Kind.CREDENTIALS, "", credentials),
+                    new Step(Step.Kind.OBJECTS, "for racks", ofRacks),
+                    new Step(Step.Kind.ADVERTISE, "brokers", addresses))
+                .filter(step -> !step.changes().isEmpty())
+                .toList());
+      }
+    }
+  }
+}

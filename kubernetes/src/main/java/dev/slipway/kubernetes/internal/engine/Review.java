@@ -1,0 +1,304 @@
+package dev.slipway.kubernetes.internal.engine;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.MissingProviderException;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.change.Summary;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.difference.OutdatedPods;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
+import dev.slipway.kubernetes.internal.observe.ClusterSecrets;
+import dev.slipway.kubernetes.internal.observe.DeployedPlan;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.planning.DesiredState;
+import dev.slipway.kubernetes.internal.review.AclChanges;
+import dev.slipway.kubernetes.internal.review.PlannedTopicChanges;
+import dev.slipway.kubernetes.internal.review.SpecChanges;
+import dev.slipway.kubernetes.internal.review.SpecRisks;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.step.DeployContext;
+import dev.slipway.kubernetes.internal.step.DeploymentSteps;
+import dev.slipway.kubernetes.internal.step.SecurityUpdater;
+import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.render.SecretSource;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Describes a deployment before it begins: its steps, what they change in Kafka, and its summary.
+ */
+final class Review {
+  private static final int MOST_REASONS = 5;
+  private static final int APPROVAL_LENGTH = 20;
+
+  private final DeployContext context;
+  private final TargetContext target;
+  private final DesiredState stage;
+  private final Difference difference;
+  private final Optional<ClusterPlan> deployed;
+  private final Optional<SpecChanges> options;
+
+  /** The plan after all stages. */
+  private final ClusterPlan goal;
+
+  Review(DeployContext context, DesiredState stage, Difference difference) {
+    this.context = context;
+    this.target = context.target();
+    this.stage = stage;
+    this.difference = difference;
+    this.goal = context.planner().last(stage).plan();
+    SecretSource secrets = new ClusterSecrets(context.client());
+    this.deployed =
+        difference
+            .observed()
+            .all(ConfigMap.class)
+            .filter(map -> map.getMetadata().getName().equals(OwnerObject.name(goal.name())))
+            .findFirst()
+            .flatMap(
+                owner ->
+                    OwnerObject.spec(owner, target.providers().json(), secrets)
+                        .map(
+                            spec ->
+                                DeployedPlan.of(
+                                    owner,
+                                    spec,
+                                    target.providers(),
+                                    secrets,
+                                    new FactsReader(target)::readDeployed)));
+    this.options =
+        deployed.map(
+            before -> new SpecChanges(before.spec(), goal.spec(), target.providers().json()));
+  }
+
+  /** Returns the changes, with those that would be refused. */
+  Changes changes(Preconditions preconditions) {
+    Difference compared =
+        withKafka()
+            .refusing(preconditions.refusedChanges(difference))
+            .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
+            .refusing(context.applier().withoutNamespace(difference.objects().keySet()));
+    List<Step> steps = new ArrayList<>(DeploymentSteps.changes(compared).steps());
+    steps.replaceAll(this::withReasons);
+    NodeRacks.of(target, goal)
+        .filter(racks -> deployed.isPresent())
+        .map(NodeRacks::changes)
+        .filter(changes -> !changes.isEmpty())
+        .ifPresent(changes -> steps.add(new Step(Step.Kind.OBJECTS, "for racks", changes)));
+    finalization().ifPresent(steps::add);
+    List<Step> all = stage.withStages(new Changes(steps)).steps();
+    return new Changes(
+        all,
+        new Summary(
+            options.map(SpecChanges::lines).orElse(List.of()),
+            restarts(all),
+            risks(all, compared),
+            approval(all)));
+  }
+
+  /** Checks whether the running brokers can be reached as the next stage plans it. */
+  private boolean isReachable() {
+    return difference.of(Step.Kind.SERVICES).isEmpty()
+        && deployed
+            .filter(before -> before.spec().listeners().equals(stage.plan().spec().listeners()))
+            .filter(
+                before ->
+                    before.listeners().stream()
+                        .map(Review::way)
+                        .toList()
+                        .equals(stage.plan().listeners().stream().map(Review::way).toList()))
+            .isPresent();
+  }
+
+  private static List<Object> way(ListenerPlan listener) {
+    return List.of(listener.kafkaName(), listener.port(), listener.security());
+  }
+
+  /** Adds the changes in Kafka: as the brokers report them, or else as the two plans differ. */
+  private Difference withKafka() {
+    Difference drifted = difference.with(context.listeners().drift(difference, isReachable()));
+    ConfigurationDrift drift =
+        SecurityUpdater.of(target, stage.plan(), context.tracker())
+            .map(security -> security.compare(drifted, target, isReachable()))
+            .orElse(drifted)
+            .drift();
+    Map<String, String> topics = new TreeMap<>(drift.topics());
+    // An interrupted deployment has stored its plan, so only the brokers show what is left.
+    PlannedTopicChanges.of(deployed.map(ClusterPlan::topics).orElse(List.of()), goal.topics())
+        .forEach(
+            (topic, planned) ->
+                topics.merge(topic, planned, (live, own) -> own + " (now: " + live + ")"));
+    deployed.ifPresent(
+        before -> PlannedTopicChanges.ofAddedBrokers(before, goal).forEach(topics::putIfAbsent));
+    List<Change> security = new ArrayList<>(drift.security());
+    if (goal.spec().security().isPresent()
+        && security.stream().noneMatch(change -> change.why().contains("other ACLs"))) {
+      security.addAll(AclChanges.of(deployed, goal).changes());
+    }
+    return difference.with(
+        new ConfigurationDrift(
+            drift.addresses(), drift.settings(), topics, drift.credentials(), security));
+  }
+
+  /** Names the changed options as the reason of each restart. */
+  private Step withReasons(Step step) {
+    if (step.kind() != Step.Kind.RESTART || options.isEmpty()) {
+      return step;
+    }
+    NodeRole role =
+        stage.plan().workloadOf(step.changes().get(0).object().replaceFirst("^Pod ", "")).role();
+    List<String> reasons =
+        new ArrayList<>(options.get().ofPods(role, difference.settings().after()::containsKey));
+    if (reasons.isEmpty()) {
+      stage
+          .rendered()
+          .set(role)
+          .flatMap(
+              set ->
+                  difference.objects().values().stream()
+                      .filter(change -> change.object().equals(Ownership.named(set)))
+                      .findFirst())
+          .ifPresent(change -> reasons.add(change.why()));
+    }
+    return reasons.isEmpty()
+        ? step
+        : new Step(
+            step.kind(),
+            step.subject(),
+            step.changes().stream()
+                .map(
+                    change ->
+                        new Change(
+                            change.action(),
+                            change.object(),
+                            change
+                                .why()
+                                .replace(OutdatedPods.REASON, ShortList.of(reasons, MOST_REASONS))))
+                .toList());
+  }
+
+  /** Returns the step that raises the features of a cluster that has KRaft or gets it. */
+  private Optional<Step> finalization() {
+    if (target.options().transition().holdsBeforeFinalizing()
+        || !(goal.quorum() instanceof QuorumPlan.Kraft)
+        || deployed.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<BrokerProtocol> next = BrokerProtocol.of(goal.spec().kafka());
+    Set<String> recorded =
+        new DeploymentAnnotations(context.client(), goal).read(AnnotationKey.FEATURES);
+    return recorded.stream()
+        .flatMap(text -> BrokerProtocol.of(text).stream())
+        .findFirst()
+        .or(() -> BrokerProtocol.of(deployed.get().spec().kafka()))
+        .filter(present -> next.filter(version -> version.compareTo(present) > 0).isPresent())
+        .map(
+            present ->
+                new Step(
+                    Step.Kind.FINALIZE,
+                    "the upgrade",
+                    List.of(
+                        new Change(
+                            Action.PATCH,
+                            "metadata.version and other features",
+                            JsonLeaves.change(present.toString(), next.get().toString(), false)
+                                + "; holdBeforeFinalizing() keeps the way back"))));
+  }
+
+  private int restarts(List<Step> steps) {
+    if (steps.stream().anyMatch(step -> step.kind() == Step.Kind.REPEAT)) {
+      return goal.nodes().size();
+    }
+    Set<String> pods = new HashSet<>(difference.outdated());
+    for (Change change : new Changes(steps).changes()) {
+      if (change.action() == Action.RESTART && !change.object().startsWith("Pod ")) {
+        pods.addAll(
+            PodNames.nodes(
+                goal,
+                change.object().contains("controllers") ? NodeRole.CONTROLLER : NodeRole.BROKER));
+      }
+    }
+    return pods.size();
+  }
+
+  private List<Risk> risks(List<Step> steps, Difference compared) {
+    return deployed
+        .map(
+            before ->
+                Stream.concat(
+                        SpecRisks.of(before, goal, partitions(compared)).stream(),
+                        new StepRisks(difference, steps).all().stream())
+                    .toList())
+        .orElse(List.of());
+  }
+
+  /**
+   * Reads the numbers of partitions of the topics that change, since others may have created or
+   * grown them.
+   */
+  private Map<String, Integer> partitions(Difference compared) {
+    if (compared.drift().topics().isEmpty() || !isReachable() || !difference.brokersAreReady()) {
+      return Map.of();
+    }
+    try (KubernetesAccess access = new KubernetesAccess(target, stage.plan());
+        ClusterAdmin admin = access.admin()) {
+      return new ListenerMetadata(access, context.requests()).differences().isEmpty()
+          ? Map.of()
+          : admin.partitionCounts(compared.drift().topics().keySet());
+    } catch (IllegalStateException | MissingProviderException unknown) {
+      return Map.of();
+    }
+  }
+
+  /**
+   * Returns a digest of the steps, of both specifications, and of the manifests if they don't
+   * depend on chance.
+   */
+  private String approval(List<Step> steps) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      Stream.of(
+              Stream.of(goal.spec()).map(target.providers().json()::write),
+              deployed.stream().map(before -> target.providers().json().write(before.spec())),
+              difference.observed().all(StatefulSet.class).map(set -> set.getMetadata().getUid()),
+              difference.objects().keySet().stream()
+                  .filter(object -> deployed.isPresent())
+                  .map(object -> object.getMetadata().getAnnotations().get(Ownership.APPLIED)),
+              steps.stream().map(Step::toString))
+          .flatMap(texts -> texts)
+          .forEach(text -> digest.update((text + "\n").getBytes(StandardCharsets.UTF_8)));
+      return HexFormat.of().formatHex(digest.digest()).substring(0, APPROVAL_LENGTH);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256: missing (every Java platform has it)", e);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.slipway.kubernetes.internal.image;
+
+import dev.slipway.core.plan.NodeRole;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The jar with the classes of the package {@code agent}, and the options that load it. It is among
+ * the configuration files, so that the official image needs no change.
+ */
+public final class NodeAgent {
+  /** The name of the jar. */
+  public static final String FILE = "slipway-agent.jar";
+
+  private static final String MARKER = ContainerLayout.SCRATCH + "/catching-up";
+
+  /** The JVM option that only puts the jar on the class path. */
+  public static final String CLASS_PATH =
+      " -javaagent:" + ContainerLayout.CONFIG_FOLDER + "/" + FILE;
+
+  /** The JVM option that starts the check of replicas. */
+  public static final String CATCH_UP = CLASS_PATH + "=" + MARKER;
+
+  /** The end of a probe, which fails while the broker catches up. */
+  public static final String PROBE =
+      " && { [[ ! -e " + MARKER + " ]] || ! read -r why <" + MARKER + "; }";
+
+  private static final String PACKAGE = "dev.slipway.kubernetes.internal.agent.";
+  static final String JSON_LAYOUT = PACKAGE + "JsonLogLayout";
+  private static final String AGENT = PACKAGE + "CatchUpAgent";
+  private static final int MAJOR_VERSION = 7;
+  private static final byte JAVA_11 = 55;
+  private static final String JAR = pack();
+
+  private NodeAgent() {}
+
+  /** Checks whether the nodes wait for their replicas. A single broker has none to wait for. */
+  static boolean checksReplicas(Workload workload) {
+    return workload.role() == NodeRole.BROKER && workload.nodes().size() > 1;
+  }
+
+  /**
+   * Returns the jar in Base64, by its name. Brokers always have it, since their pods outlive a
+   * change of their number.
+   */
+  public static Map<String, String> files(Workload workload) {
+    boolean isNeeded =
+        workload.role() == NodeRole.BROKER
+            || (workload.role() == NodeRole.CONTROLLER && workload.pod().jsonLogs());
+    return isNeeded ? Map.of(FILE, JAR) : Map.of();
+  }
+
+  private static String pack() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
+      add(
+          jar,
+          "META-INF/MANIFEST.MF",
+          ("Manifest-Version: 1.0\nPremain-Class: " + AGENT + "\n")
+              .getBytes(StandardCharsets.UTF_8));
+      for (String name : List.of(AGENT, JSON_LAYOUT)) {
+        String path = name.replace('.', '/') + ".class";
+        try (InputStream file =
+            Objects.requireNonNull(NodeAgent.class.getResourceAsStream("/" + path), path)) {
+          byte[] code = file.readAllBytes();
+          // A JVM that can't load its agent doesn't start, and custom images may have Java 11.
+          code[MAJOR_VERSION] = JAVA_11;
+          add(jar, path, code);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(FILE + ": can't be made", e);
+    }
+    return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  private static void add(ZipOutputStream jar, String path, byte[] content) throws IOException {
+    ZipEntry entry = new ZipEntry(path);
+    entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+    jar.putNextEntry(entry);
+    jar.write(content);
+  }
+}

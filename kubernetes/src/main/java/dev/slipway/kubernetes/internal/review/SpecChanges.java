@@ -1,0 +1,112 @@
+package dev.slipway.kubernetes.internal.review;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The options in which two specifications differ. */
+public final class SpecChanges {
+  private static final ObjectReader TREES = new ObjectMapper().reader();
+  private static final Pattern ELEMENT =
+      Pattern.compile("(kafka\\.topics|security\\.users|listeners)\\[[^]]*]");
+  private static final Pattern SETTING = Pattern.compile("\\.settings[.\\[]([^]]*)]?$");
+
+  private final Map<String, String> before;
+  private final Map<String, String> after;
+  private final List<String> paths;
+
+  /** Compares the deployed specification with the next one. */
+  public SpecChanges(ClusterSpec deployed, ClusterSpec next, SpecJson json) {
+    before = leaves(deployed, json);
+    after = leaves(next, json);
+    // A secret that can't be read is unknown.
+    paths =
+        JsonLeaves.differing(before, after).stream()
+            .filter(path -> !Secrets.MASK.equals(before.get(path)) || !after.containsKey(path))
+            .toList();
+  }
+
+  private static Map<String, String> leaves(ClusterSpec spec, SpecJson json) {
+    try {
+      return JsonLeaves.of(TREES.readTree(json.write(spec)).path("spec"));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("specification: not readable as it was written", e);
+    }
+  }
+
+  /**
+   * Returns a line for each option. A topic, user or listener that only one of them has is one
+   * line.
+   */
+  public List<String> lines() {
+    return lines(path -> true);
+  }
+
+  private List<String> lines(Predicate<String> which) {
+    Set<String> lines = new LinkedHashSet<>();
+    paths.stream().filter(which).forEach(path -> lines.add(line(path)));
+    return List.copyOf(lines);
+  }
+
+  private String line(String path) {
+    Matcher element = ELEMENT.matcher(path);
+    if (element.lookingAt()
+        && before.containsKey(element.group() + ".name")
+            != after.containsKey(element.group() + ".name")) {
+      return element.group()
+          + (before.containsKey(element.group() + ".name") ? " is left out" : " is added");
+    }
+    Matcher setting = SETTING.matcher(path);
+    boolean isSecret =
+        path.contains(".pod.environment") || (setting.find() && Secrets.isSecret(setting.group(1)));
+    return path + " " + JsonLeaves.change(before.get(path), after.get(path), isSecret);
+  }
+
+  /**
+   * Returns the changed options that can restart the pods of a role, without the path to these
+   * nodes.
+   *
+   * @param isDynamic tests for the settings that brokers change while they run
+   */
+  public List<String> ofPods(NodeRole role, Predicate<String> isDynamic) {
+    Pattern ofOthers =
+        Pattern.compile(
+            "(kafka\\.topics|security\\.(users|acls|quotas|deleteOtherUsers)|clients|monitoring\\.(prometheus|consumerLag)|\\w+\\.(storage|pod\\.claimAnnotations)|"
+                + switch (role) {
+                  case BROKER -> "quorum\\.(resources|placement|pod|settings|version|image)";
+                  case CONTROLLER -> "listeners|kafka\\.(resources|placement|pod|rackLabel|jmx)";
+                  case ZOOKEEPER -> "listeners|kafka";
+                }
+                + ").*");
+    return lines(
+            path -> {
+              Matcher setting = SETTING.matcher(path);
+              return !ofOthers.matcher(path).matches()
+                  && !(path.startsWith("kafka.")
+                      && after.containsKey(path)
+                      && setting.find()
+                      && isDynamic.test(setting.group(1)));
+            })
+        .stream()
+        .map(
+            line ->
+                line.replaceFirst(
+                    role == NodeRole.BROKER
+                        ? "^kafka\\.(resources\\.)?"
+                        : "^quorum\\.(resources\\.)?",
+                    ""))
+        .toList();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.slipway.kubernetes.render;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.kubernetes.internal.image.PatchRecord;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Records in an annotation which fields of an object were patched. Patches aren't stored, so this
+ * is how a later deployment knows that it would undo one.
+ */
+final class PatchedFields {
+  private PatchedFields() {}
+
+  /** Returns the patched objects, each with the annotation if a patch has changed it. */
+  static List<HasMetadata> recorded(
+      List<HasMetadata> rendered,
+      List<HasMetadata> patched,
+      KubernetesSerialization serialization) {
+    for (int i = 0; i < patched.size(); i++) {
+      HasMetadata object = patched.get(i);
+      List<String> paths =
+          object == rendered.get(i)
+              ? List.of()
+              : JsonLeaves.differing(
+                  JsonLeaves.of(serialization.convertValue(rendered.get(i), JsonNode.class)),
+                  JsonLeaves.of(serialization.convertValue(object, JsonNode.class)));
+      if (!paths.isEmpty()) {
+        Map<String, String> annotations =
+            new TreeMap<>(
+                Objects.requireNonNullElse(
+                    object.getMetadata().getAnnotations(), Map.<String, String>of()));
+        annotations.put(PatchRecord.ANNOTATION, String.join(" ", paths));
+        object.getMetadata().setAnnotations(annotations);
+      }
+    }
+    return patched;
+  }
+}

@@ -1,0 +1,159 @@
+package dev.slipway.it.plan;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.review.AclChanges;
+import dev.slipway.kubernetes.internal.review.PlannedTopicChanges;
+import dev.slipway.kubernetes.internal.review.SpecChanges;
+import dev.slipway.kubernetes.internal.review.SpecRisks;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the changed options and the risks that follow from two specifications. */
+class ReviewTest {
+  private static final ClusterSpec DEPLOYED =
+      cluster("shop")
+          .zookeeper(3)
+          .kafka(
+              kafka ->
+                  kafka
+                      .brokers(3)
+                      .resources(resources -> resources.heap("320Mi"))
+                      .setting("ssl.key.password", "hunter2")
+                      .pod(pod -> pod.environment("KEY", "hunter2"))
+                      .topic(
+                          "orders", topic -> topic.partitions(6).setting("retention.ms", "9000")))
+          .build();
+  private static final ClusterSpec SECURED =
+      cluster("shop")
+          .kraft()
+          .kafka(3)
+          .secured(
+              security -> security.user("billing", user -> user.produce("orders").consume("audit")))
+          .build();
+
+  private static ClusterPlan plan(ClusterSpec spec) {
+    return Planner.plan(
+        spec, KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
+  }
+
+  private static List<Risk> risks(ClusterSpec deployed, ClusterSpec next) {
+    return SpecRisks.of(plan(deployed), plan(next), Map.of());
+  }
+
+  @Test
+  void namesOptionsWithBothValuesAndWithoutSecrets() {
+    SpecChanges changes =
+        new SpecChanges(
+            DEPLOYED,
+            cluster(DEPLOYED)
+                .kafka(
+                    kafka ->
+                        kafka
+                            .resources(resources -> resources.heap("400Mi"))
+                            .setting("ssl.key.password", "hunter3")
+                            .setting("log.retention.ms", "5")
+                            .pod(pod -> pod.environment("KEY", "hunter3"))
+                            .topic("audit", topic -> topic.partitions(2)))
+                .build(),
+            SpecJson.create());
+
+    assertThat(changes.lines())
+        .containsExactly(
+            "kafka.pod.environment.KEY (hidden) → (hidden)",
+            "kafka.resources.heap 320Mi → 400Mi",
+            "kafka.settings[log.retention.ms] none → 5",
+            "kafka.settings[ssl.key.password] (hidden) → (hidden)",
+            "kafka.topics[audit] is added");
+    assertThat(changes.ofPods(NodeRole.BROKER, "log.retention.ms"::equals))
+        .hasSize(3)
+        .contains("heap 320Mi → 400Mi");
+    assertThat(changes.ofPods(NodeRole.ZOOKEEPER, setting -> false)).isEmpty();
+  }
+
+  @Test
+  void showsLongValuesFromWhereTheyDiffer() {
+    assertThat(JsonLeaves.change("x".repeat(500) + "a", "x".repeat(500) + "b", false))
+        .isEqualTo("…" + "x".repeat(20) + "a → …" + "x".repeat(20) + "b");
+  }
+
+  @Test
+  void listsTopicsThatGrowWithBrokers() {
+    ClusterPlan one = plan(cluster("shop").zookeeper(1).kafka(1).build());
+    ClusterPlan three = plan(cluster("shop").zookeeper(1).kafka(3).build());
+
+    assertThat(PlannedTopicChanges.ofAddedBrokers(one, three))
+        .containsEntry("__consumer_offsets", "replicas 1 → 3, if it exists")
+        .containsKeys(ClusterPlan.PROBE_TOPIC, "of any client");
+    assertThat(PlannedTopicChanges.ofAddedBrokers(three, three)).isEmpty();
+  }
+
+  @Test
+  void findsMorePartitionsAndShorterRetention() {
+    assertThat(
+            risks(
+                DEPLOYED,
+                cluster(DEPLOYED)
+                    .kafka(
+                        kafka ->
+                            kafka.topic(
+                                "orders",
+                                topic -> topic.partitions(12).setting("retention.ms", "100")))
+                    .build()))
+        .extracting(Risk::toString)
+        .containsExactly(
+            "irreversible: partitions can't be removed again, and keys go to other ones: orders 6 → 12",
+            "deletes data: Kafka may delete records that it keeps now: orders retention.ms 9000 → 100");
+    assertThat(
+            risks(
+                DEPLOYED,
+                cluster(DEPLOYED)
+                    .kafka(
+                        kafka ->
+                            kafka.topic(
+                                "orders",
+                                topic -> topic.partitions(6).setting("retention.ms", "-1")))
+                    .build()))
+        .isEmpty();
+  }
+
+  @Test
+  void findsSecurityThatIsLeftOut() {
+    List<Risk> risks = risks(SECURED, cluster("shop").kraft().kafka(3).build());
+
+    assertThat(risks)
+        .extracting(Risk::kind)
+        .contains(Risk.Kind.WEAKENS_SECURITY, Risk.Kind.INTERRUPTS_CLIENTS);
+    assertThat(risks.toString()).contains("secured(...) is left out");
+    assertThat(risks(SECURED, SECURED)).isEmpty();
+  }
+
+  @Test
+  void listsAclsAndFindsWidePermissions() {
+    ClusterSpec next =
+        cluster(SECURED)
+            .secured(
+                security -> security.user("billing", user -> user.produce("orders").consume("*")))
+            .build();
+
+    assertThat(AclChanges.of(Optional.of(plan(SECURED)), plan(next)).changes())
+        .extracting(Object::toString)
+        .containsExactly(
+            "create ACL of billing: allow READ on TOPIC *",
+            "remove ACL of billing: allow READ on TOPIC audit");
+    assertThat(risks(SECURED, next))
+        .extracting(Risk::kind)
+        .containsExactly(Risk.Kind.WEAKENS_SECURITY, Risk.Kind.INTERRUPTS_CLIENTS);
+  }
+}
