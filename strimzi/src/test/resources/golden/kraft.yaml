@@ -105,10 +105,13 @@ spec:
       min.insync.replicas: "2"
       offsets.topic.replication.factor: "3"
       replica.fetch.backoff.ms: "500"
+      replica.selector.class: "org.apache.kafka.common.replica.RackAwareReplicaSelector"
       share.coordinator.state.topic.min.isr: "2"
       share.coordinator.state.topic.replication.factor: "3"
       transaction.state.log.min.isr: "2"
       transaction.state.log.replication.factor: "3"
+    rack:
+      topologyKey: "topology.kubernetes.io/zone"
     livenessProbe:
       failureThreshold: 18
     metricsConfig:
@@ -177,10 +180,11 @@ spec:
       id: 0
   resources:
     requests:
-      memory: "2Gi"
+      memory: "1536Mi"
       cpu: "500m"
     limits:
       memory: "2Gi"
+      cpu: "2"
   jvmOptions:
     -Xms: "1024m"
     -Xmx: "1024m"
@@ -196,8 +200,14 @@ spec:
       - name: "registry"
       securityContext:
         runAsUser: 2000
-        runAsGroup: 2000
-        fsGroup: 2000
+        runAsGroup: 3000
+        fsGroup: 3000
+      priorityClassName: "high"
+      terminationGracePeriodSeconds: 600
+      volumes:
+      - name: "mount-0"
+        configMap:
+          name: "rules"
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -207,6 +217,11 @@ spec:
                 operator: "In"
                 values:
                 - "ssd"
+              - key: "pool"
+                operator: "NotIn"
+                values:
+                - "spot"
+                - "gpu"
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -232,6 +247,15 @@ spec:
       env:
       - name: "GREETING"
         value: "$$(HOME)"
+      - name: "TOKEN"
+        valueFrom:
+          secretKeyRef:
+            name: "tokens"
+            key: "kafka"
+      volumeMounts:
+      - name: "mount-0"
+        mountPath: "/mnt/rules"
+        readOnly: true
     persistentVolumeClaim:
       metadata:
         annotations:
@@ -239,6 +263,7 @@ spec:
             \ 100"
           slipway.dev/brokers: "3"
           slipway.dev/secured: "true"
+          backup: "daily"
 ---
 apiVersion: "kafka.strimzi.io/v1"
 kind: "KafkaNodePool"
@@ -266,10 +291,11 @@ spec:
       id: 0
   resources:
     requests:
-      memory: "2Gi"
+      memory: "1536Mi"
       cpu: "500m"
     limits:
       memory: "2Gi"
+      cpu: "2"
   jvmOptions:
     -Xms: "1024m"
     -Xmx: "1024m"
@@ -283,6 +309,15 @@ spec:
           note: "a: b"
       imagePullSecrets:
       - name: "registry"
+      securityContext:
+        runAsGroup: 3000
+        fsGroup: 3000
+      priorityClassName: "high"
+      terminationGracePeriodSeconds: 600
+      volumes:
+      - name: "mount-0"
+        configMap:
+          name: "rules"
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -292,6 +327,11 @@ spec:
                 operator: "In"
                 values:
                 - "ssd"
+              - key: "pool"
+                operator: "NotIn"
+                values:
+                - "spot"
+                - "gpu"
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
@@ -317,11 +357,21 @@ spec:
       env:
       - name: "GREETING"
         value: "$$(HOME)"
+      - name: "TOKEN"
+        valueFrom:
+          secretKeyRef:
+            name: "tokens"
+            key: "kafka"
+      volumeMounts:
+      - name: "mount-0"
+        mountPath: "/mnt/rules"
+        readOnly: true
     persistentVolumeClaim:
       metadata:
         annotations:
           slipway.dev/topology: "dedicated controllers [50, 51, 52], brokers from\
             \ 100"
+          backup: "daily"
 ---
 apiVersion: "kafka.strimzi.io/v1"
 kind: "KafkaTopic"

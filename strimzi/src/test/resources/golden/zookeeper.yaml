@@ -88,10 +88,11 @@ spec:
       deleteClaim: false
     resources:
       requests:
-        memory: "2Gi"
+        memory: "1536Mi"
         cpu: "500m"
       limits:
         memory: "2Gi"
+        cpu: "2"
     jvmOptions:
       -Xms: "1024m"
       -Xmx: "1024m"
@@ -106,8 +107,14 @@ spec:
         - name: "registry"
         securityContext:
           runAsUser: 2000
-          runAsGroup: 2000
-          fsGroup: 2000
+          runAsGroup: 3000
+          fsGroup: 3000
+        priorityClassName: "high"
+        terminationGracePeriodSeconds: 600
+        volumes:
+        - name: "mount-0"
+          configMap:
+            name: "rules"
         affinity:
           nodeAffinity:
             requiredDuringSchedulingIgnoredDuringExecution:
@@ -117,6 +124,11 @@ spec:
                   operator: "In"
                   values:
                   - "ssd"
+                - key: "pool"
+                  operator: "NotIn"
+                  values:
+                  - "spot"
+                  - "gpu"
           podAntiAffinity:
             requiredDuringSchedulingIgnoredDuringExecution:
             - labelSelector:
@@ -140,10 +152,20 @@ spec:
         env:
         - name: "GREETING"
           value: "$$(HOME)"
+        - name: "TOKEN"
+          valueFrom:
+            secretKeyRef:
+              name: "tokens"
+              key: "kafka"
+        volumeMounts:
+        - name: "mount-0"
+          mountPath: "/mnt/rules"
+          readOnly: true
       persistentVolumeClaim:
         metadata:
           annotations:
             slipway.dev/topology: "zookeeper, brokers from 0"
+            backup: "daily"
     image: "example.com/strimzi/kafka:3.9.1"
     config:
       tickTime: "3000"

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -8,6 +9,11 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.change.Summary;
+import dev.slipway.kubernetes.internal.review.SpecChanges;
+import dev.slipway.kubernetes.internal.review.SpecRisks;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -79,7 +85,36 @@ final class Deployer implements AutoCloseable {
   Changes diff() {
     Difference difference = difference();
     new RunningKafka(target, client.api(), difference, tracker).prepare(false);
-    return difference.changes(namespaces.isMissing());
+    List<Step> steps = difference.changes(namespaces.isMissing()).steps();
+    return StoredSpec.read(client, target.providers().json())
+        .map(deployed -> new Changes(steps, summary(deployed, difference)))
+        .orElseGet(() -> new Changes(steps));
+  }
+
+  private Summary summary(ClusterSpec deployed, Difference difference) {
+    ClusterPlan before =
+        StrimziPlanner.plan(
+            deployed,
+            client.api(),
+            difference.observed().kafkaVersion(),
+            difference.plan().clusterId());
+    List<Risk> risks = new ArrayList<>(SpecRisks.of(before, difference.plan(), Map.of()));
+    BrokerProtocol.of(difference.plan().spec().kafka())
+        .filter(
+            next ->
+                difference
+                    .observed()
+                    .kafkaVersion()
+                    .flatMap(BrokerProtocol::of)
+                    .filter(present -> present.compareTo(next) < 0)
+                    .isPresent())
+        .ifPresent(
+            next ->
+                risks.add(
+                    new Risk(
+                        Risk.Kind.IRREVERSIBLE, "the operator finalizes the upgrade to " + next)));
+    return new Summary(
+        new SpecChanges(deployed, spec, target.providers().json()).lines(), 0, risks, "");
   }
 
   /** Deploys the cluster, and returns its plan. */

@@ -203,7 +203,7 @@ final class Difference {
         .filter(path -> !Objects.equals(live.get(path), wanted.get(path)))
         .map(
             path ->
-                path + " " + shown(path, live.get(path)) + " -> " + shown(path, wanted.get(path)))
+                path + " " + shown(path, live.get(path)) + " → " + shown(path, wanted.get(path)))
         .toList();
   }
 

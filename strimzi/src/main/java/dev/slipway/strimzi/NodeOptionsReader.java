@@ -1,9 +1,12 @@
 package dev.slipway.strimzi;
 
+import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.LayoutSpec;
+import dev.slipway.core.model.MountSpec;
+import dev.slipway.core.model.NodeRequirement;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.PodSpec;
@@ -11,8 +14,11 @@ import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.Toleration;
+import dev.slipway.core.model.VariableSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -46,7 +52,7 @@ final class NodeOptionsReader {
     builder.storage(storage(option.apply("storage")));
     builder.resources(resources(option.apply("resources"), option.apply("jvmOptions")));
     builder.placement(placement(pod));
-    builder.pod(pod(pod, template.apply(container)));
+    PodSpec.Builder options = pod(pod, template.apply(container));
     LayoutSpec.Builder layout = LayoutSpec.builder();
     firstId.ifPresent(layout::firstId);
     Field user = pod.get("securityContext");
@@ -59,6 +65,14 @@ final class NodeOptionsReader {
                 Stream.of("runAsGroup", "fsGroup").forEach(key -> user.get(key).is(id.toString()));
               });
     }
+    user.get("runAsGroup")
+        .peek()
+        .filter(
+            group ->
+                !user.get("runAsUser").peek().equals(Optional.of(group))
+                    && user.get("fsGroup").is(group))
+        .flatMap(group -> user.get("runAsGroup").number(0))
+        .ifPresent(options::groupId);
     builder.layout(layout.build());
     template
         .apply("persistentVolumeClaim")
@@ -68,8 +82,11 @@ final class NodeOptionsReader {
             (key, annotation) -> {
               if (key.startsWith("slipway.dev/")) {
                 annotation.skip();
+              } else {
+                options.claimAnnotation(key, annotation.required());
               }
             });
+    builder.pod(options.build());
   }
 
   private static StorageSpec storage(Field storage) {
@@ -101,14 +118,15 @@ final class NodeOptionsReader {
     ResourcesSpec.Builder builder = ResourcesSpec.builder();
     jvm.get("-Xmx").as(NodeOptionsReader::heap).ifPresent(builder::heap);
     jvm.get("-Xmx").peek().ifPresent(jvm.get("-Xms")::is);
-    Field memory = resources.get("limits", "memory").or(resources.get("requests", "memory"));
-    memory.as(DataSize::of).ifPresent(builder::memory);
-    memory.peek().ifPresent(resources.get("requests", "memory")::is);
+    Optional<DataSize> limit = resources.get("limits", "memory").as(DataSize::of);
+    limit.ifPresent(builder::memory);
     resources
-        .get("requests", "cpu")
-        .or(resources.get("limits", "cpu"))
-        .as(Cpu::of)
-        .ifPresent(builder::cpu);
+        .get("requests", "memory")
+        .as(DataSize::of)
+        .filter(request -> !limit.equals(Optional.of(request)))
+        .ifPresent(builder::memoryRequest);
+    resources.get("requests", "cpu").as(Cpu::of).ifPresent(builder::cpu);
+    resources.get("limits", "cpu").as(Cpu::of).ifPresent(builder::cpuLimit);
     return builder.build();
   }
 
@@ -120,7 +138,7 @@ final class NodeOptionsReader {
             : size.group(1) + size.group(2).toUpperCase(Locale.ROOT) + "i");
   }
 
-  private static PodSpec pod(Field pod, Field container) {
+  private static PodSpec.Builder pod(Field pod, Field container) {
     PodSpec.Builder builder = PodSpec.builder();
     pod.get("metadata", "labels")
         .entries()
@@ -138,8 +156,60 @@ final class NodeOptionsReader {
         builder.environment(
             variable.get("name").required(), variable.get("value").required().replace("$$", "$"));
       }
+      for (VariableSpec.Kind kind : VariableSpec.Kind.values()) {
+        Field source =
+            variable.get(
+                "valueFrom", kind == VariableSpec.Kind.SECRET ? "secretKeyRef" : "configMapKeyRef");
+        if (source.exists()) {
+          builder.variable(
+              new VariableSpec(
+                  variable.get("name").required(),
+                  kind,
+                  source.get("name").required(),
+                  source.get("key").required()));
+        }
+      }
     }
-    return builder.build();
+    pod.get("priorityClassName").text().ifPresent(builder::priorityClass);
+    pod.get("terminationGracePeriodSeconds")
+        .number(0)
+        .map(seconds -> Duration.ofSeconds(Math.max(1, seconds)))
+        .ifPresent(builder::gracePeriod);
+    for (Field mount : container.get("volumeMounts").items()) {
+      pod.get("volumes").items().stream()
+          .filter(volume -> volume.get("name").peek().equals(mount.get("name").peek()))
+          .findFirst()
+          .flatMap(volume -> mount(volume, mount))
+          .ifPresent(builder::mount);
+    }
+    return builder;
+  }
+
+  private static Optional<MountSpec> mount(Field volume, Field mount) {
+    return Map.of(
+            MountSpec.Kind.SECRET,
+            volume.get("secret", "secretName"),
+            MountSpec.Kind.CONFIG_MAP,
+            volume.get("configMap", "name"),
+            MountSpec.Kind.CLAIM,
+            volume.get("persistentVolumeClaim", "claimName"),
+            MountSpec.Kind.IMAGE,
+            volume.get("image", "reference"))
+        .entrySet()
+        .stream()
+        .filter(source -> source.getValue().exists())
+        .findAny()
+        .map(
+            source -> {
+              Stream.of(volume.get("name"), mount.get("name")).forEach(Field::skip);
+              Stream.of(volume.get("persistentVolumeClaim", "readOnly"), mount.get("readOnly"))
+                  .forEach(field -> field.is("true"));
+              return new MountSpec(
+                  mount.get("mountPath").required(),
+                  source.getKey(),
+                  source.getValue().required(),
+                  false);
+            });
   }
 
   private static PlacementSpec placement(Field pod) {
@@ -157,6 +227,19 @@ final class NodeOptionsReader {
       List<Field> values = expression.get("values").items();
       if (values.size() == 1 && expression.get("operator").is("In")) {
         builder.nodeSelector(expression.get("key").required(), values.get(0).required());
+      } else {
+        Stream.of(NodeRequirement.Operator.values())
+            .filter(operator -> expression.get("operator").is(NodeSelection.word(operator)))
+            .findAny()
+            .ifPresent(
+                operator ->
+                    builder.nodeAffinity(
+                        expression.guarded(
+                            () ->
+                                new NodeRequirement(
+                                    expression.get("key").required(),
+                                    operator,
+                                    values.stream().map(Field::required).toList()))));
       }
     }
     for (Field toleration : pod.get("tolerations").items()) {

@@ -4,11 +4,16 @@ import static dev.slipway.strimzi.Json.object;
 import static dev.slipway.strimzi.Json.when;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.model.AntiAffinity;
+import dev.slipway.core.model.MountSpec;
+import dev.slipway.core.model.NodeRequirement;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PlacementSpec;
+import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.model.VariableSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.VoterPlan;
@@ -19,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Renders what a node pool and {@code spec.zookeeper} have in common. */
 record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
@@ -34,6 +41,7 @@ record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
   /** The annotation of claims that says whether the operator has managed the users. */
   static final String SECURED = "slipway.dev/secured";
 
+  private static final String MOUNT = "mount-";
   static final String HOSTNAME = "kubernetes.io/hostname";
 
   /** Describes the quorum and the first id of the brokers. Strimzi can change neither. */
@@ -64,26 +72,20 @@ record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
         "resources",
             object(
                 "requests",
-                object("memory", resources.memory(), "cpu", resources.cpu()),
+                object(
+                    "memory",
+                    resources.memoryRequest().or(resources::memory),
+                    "cpu",
+                    resources.cpu()),
                 "limits",
-                object("memory", resources.memory())),
+                object("memory", resources.memory(), "cpu", resources.cpuLimit())),
         "jvmOptions", object("-Xms", heap, "-Xmx", heap),
         "template",
             object(
                 "pod",
                 pod(nodes),
                 workload.role() == NodeRole.ZOOKEEPER ? "zookeeperContainer" : "kafkaContainer",
-                object(
-                    "env",
-                    nodes.pod().environment().entrySet().stream()
-                        .map(
-                            variable ->
-                                object(
-                                    "name",
-                                    variable.getKey(),
-                                    "value",
-                                    VariableExpansion.escape(variable.getValue())))
-                        .toList()),
+                container(nodes.pod()),
                 "persistentVolumeClaim",
                 when(
                     nodes.storage() instanceof StorageSpec.Persistent,
@@ -93,15 +95,79 @@ record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
   /** Renders what a later deployment has to know about kept volumes. */
   private ObjectNode claimAnnotations() {
     boolean isBroker = workload.role() == NodeRole.BROKER;
+    ObjectNode annotations =
+        object(
+            TOPOLOGY,
+            topology(plan),
+            Labels.CLUSTER_ID,
+            plan.clusterId(),
+            BROKERS,
+            when(isBroker, Integer.toString(workload.replicas())),
+            SECURED,
+            when(isBroker, Boolean.toString(plan.spec().security().isPresent())));
+    workload.asked().pod().claimAnnotations().forEach(annotations::put);
+    return annotations;
+  }
+
+  private static ObjectNode container(PodSpec pod) {
+    Stream<ObjectNode> texts =
+        pod.environment().entrySet().stream()
+            .map(
+                variable ->
+                    object(
+                        "name",
+                        variable.getKey(),
+                        "value",
+                        VariableExpansion.escape(variable.getValue())));
+    Stream<ObjectNode> references =
+        pod.variables().stream()
+            .map(
+                variable ->
+                    object(
+                        "name",
+                        variable.name(),
+                        "valueFrom",
+                        object(
+                            variable.kind() == VariableSpec.Kind.SECRET
+                                ? "secretKeyRef"
+                                : "configMapKeyRef",
+                            object("name", variable.source(), "key", variable.key()))));
     return object(
-        TOPOLOGY,
-        topology(plan),
-        Labels.CLUSTER_ID,
-        plan.clusterId(),
-        BROKERS,
-        when(isBroker, Integer.toString(workload.replicas())),
-        SECURED,
-        when(isBroker, Boolean.toString(plan.spec().security().isPresent())));
+        "env",
+        Stream.concat(texts, references).toList(),
+        "volumeMounts",
+        IntStream.range(0, pod.mounts().size())
+            .mapToObj(
+                i ->
+                    object(
+                        "name",
+                        MOUNT + i,
+                        "mountPath",
+                        pod.mounts().get(i).path(),
+                        "readOnly",
+                        true))
+            .toList());
+  }
+
+  private static ObjectNode volume(String name, MountSpec mount) {
+    return switch (mount.kind()) {
+      case SECRET -> object("name", name, "secret", object("secretName", mount.source()));
+      case CONFIG_MAP -> object("name", name, "configMap", object("name", mount.source()));
+      case CLAIM ->
+          object(
+              "name",
+              name,
+              "persistentVolumeClaim",
+              object("claimName", mount.source(), "readOnly", true));
+      case IMAGE -> object("name", name, "image", object("reference", mount.source()));
+    };
+  }
+
+  private ObjectNode securityContext(NodeSpec nodes) {
+    Optional<Object> user = when(nodes.layout().userId().isPresent(), workload.uid());
+    Optional<Object> group =
+        nodes.pod().groupId().stream().boxed().map(Object.class::cast).findAny().or(() -> user);
+    return object("runAsUser", user, "runAsGroup", group, "fsGroup", group);
   }
 
   /** Renders the storage. That of a pool is a list, since only a list can get further volumes. */
@@ -130,54 +196,56 @@ record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
     PlacementSpec placement = nodes.placement();
     ObjectNode pods = object("matchLabels", Names.of(plan.spec()).selector(workload.role()));
     return object(
-        "metadata", object("labels", nodes.pod().labels(), "annotations", annotations),
-        "imagePullSecrets", pullSecrets(nodes),
+        "metadata",
+        object("labels", nodes.pod().labels(), "annotations", annotations),
+        "imagePullSecrets",
+        pullSecrets(nodes),
         "securityContext",
-            when(
-                nodes.layout().userId().isPresent(),
-                object(
-                    "runAsUser",
-                    workload.uid(),
-                    "runAsGroup",
-                    workload.uid(),
-                    "fsGroup",
-                    workload.uid())),
+        securityContext(nodes),
+        "priorityClassName",
+        nodes.pod().priorityClass(),
+        "terminationGracePeriodSeconds",
+        nodes.pod().gracePeriod().map(time -> (int) Math.min(Integer.MAX_VALUE, time.toSeconds())),
+        "volumes",
+        IntStream.range(0, nodes.pod().mounts().size())
+            .mapToObj(i -> volume(MOUNT + i, nodes.pod().mounts().get(i)))
+            .toList(),
         "affinity",
-            object(
-                "nodeAffinity",
-                nodeAffinity(placement.nodeSelector()),
-                "podAntiAffinity",
-                antiAffinity(placement.antiAffinity(), pods)),
+        object(
+            "nodeAffinity",
+            nodeAffinity(placement),
+            "podAntiAffinity",
+            antiAffinity(placement.antiAffinity(), pods)),
         "tolerations",
-            placement.tolerations().stream()
-                .map(
-                    toleration ->
-                        object(
-                            "key",
-                            toleration.key(),
-                            "operator",
-                            toleration.value().isPresent() ? "Equal" : "Exists",
-                            "value",
-                            toleration.value(),
-                            "effect",
-                            toleration.effect()))
-                .toList(),
+        placement.tolerations().stream()
+            .map(
+                toleration ->
+                    object(
+                        "key",
+                        toleration.key(),
+                        "operator",
+                        toleration.value().isPresent() ? "Equal" : "Exists",
+                        "value",
+                        toleration.value(),
+                        "effect",
+                        toleration.effect()))
+            .toList(),
         "topologySpreadConstraints",
-            placement.spread().stream()
-                .map(
-                    spread ->
-                        object(
-                            "maxSkew",
-                            1,
-                            "topologyKey",
-                            spread.topologyKey(),
-                            "whenUnsatisfiable",
-                            "DoNotSchedule",
-                            "labelSelector",
-                            pods,
-                            "minDomains",
-                            when(spread.minDomains() > 1, spread.minDomains())))
-                .toList());
+        placement.spread().stream()
+            .map(
+                spread ->
+                    object(
+                        "maxSkew",
+                        1,
+                        "topologyKey",
+                        spread.topologyKey(),
+                        "whenUnsatisfiable",
+                        "DoNotSchedule",
+                        "labelSelector",
+                        pods,
+                        "minDomains",
+                        when(spread.minDomains() > 1, spread.minDomains())))
+            .toList());
   }
 
   static List<ObjectNode> pullSecrets(NodeSpec nodes) {
@@ -185,22 +253,25 @@ record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
   }
 
   /** Renders a node selector, for which Strimzi's template has no field. */
-  private static Optional<Object> nodeAffinity(Map<String, String> labels) {
+  private static Optional<Object> nodeAffinity(PlacementSpec placement) {
     List<ObjectNode> expressions =
-        new TreeMap<>(labels)
-            .entrySet().stream()
-                .map(
-                    label ->
-                        object(
-                            "key",
-                            label.getKey(),
-                            "operator",
-                            "In",
-                            "values",
-                            List.of(label.getValue())))
-                .toList();
+        Stream.concat(
+                new TreeMap<>(placement.nodeSelector())
+                    .entrySet().stream()
+                        .map(label -> NodeRequirement.in(label.getKey(), label.getValue())),
+                placement.nodeAffinity().stream())
+            .map(
+                condition ->
+                    object(
+                        "key",
+                        condition.key(),
+                        "operator",
+                        NodeSelection.word(condition.operator()),
+                        "values",
+                        condition.values()))
+            .toList();
     return when(
-        !labels.isEmpty(),
+        !expressions.isEmpty(),
         object(
             "requiredDuringSchedulingIgnoredDuringExecution",
             object("nodeSelectorTerms", List.of(object("matchExpressions", expressions)))));

@@ -163,6 +163,7 @@ final class ResourceReader {
         .text()
         .ifPresentOrElse(builder::version, () -> builder.version(api.kafkaVersion()));
     brokers.get("image").text().ifPresent(builder::image);
+    brokers.get("rack", "topologyKey").text().ifPresent(builder::rackLabel);
     Map<String, String> settings = new TreeMap<>(KAFKA_DEFAULTS);
     settings.putAll(settings(brokers.get("config"), key -> IgnoredSettings.isOfBrokers(key, api)));
     builder.settings(settings);

@@ -158,6 +158,8 @@ final class ResourceRenderer {
                             users.map(UserRenderer::authorization),
                             "config",
                             settings,
+                            "rack",
+                            object("topologyKey", spec.kafka().rackLabel()),
                             "livenessProbe",
                             livenessProbe(),
                             "metricsConfig",

@@ -10,8 +10,11 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MonitoringSpec;
+import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.Secrets;
+import dev.slipway.core.model.VariableSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
@@ -199,6 +202,7 @@ record SpecChecks(ClusterSpec spec, StrimziApi api, Refusals refusals) {
                     Secrets.MASK,
                     "no value: Strimzi sets this variable itself",
                     "leave it out; resources(...) sets the heap"));
+    pod(place + "pod.", nodes.pod());
     LayoutSpec layout = nodes.layout();
     String reason = "Strimzi chooses names, folders and ports";
     refusals.unlessAbsent(place + "layout.statefulSet", layout.statefulSet(), reason);
@@ -209,6 +213,47 @@ record SpecChecks(ClusterSpec spec, StrimziApi api, Refusals refusals) {
     refusals.unlessDefault(
         place + "layout.selectorLabels", layout.selectorLabels(), Map.of(), reason);
     length("the pod", Names.of(spec).pod(role, lastId(role, nodes)));
+  }
+
+  private void pod(String place, PodSpec pod) {
+    String logging = "Strimzi has its own logging configuration, in spec.kafka.logging";
+    refusals.unlessDefault(place + "logLevels", pod.logLevels(), Map.of(), logging);
+    refusals.unlessDefault(place + "jsonLogs", pod.jsonLogs(), false, logging);
+    refusals.unlessDefault(
+        place + "withoutIds",
+        pod.withoutIds(),
+        false,
+        "Strimzi leaves out the ids on OpenShift by itself");
+    ownKeys(place + "claimAnnotations", pod.claimAnnotations());
+    pod.variables().stream()
+        .map(VariableSpec::name)
+        .filter(name -> OWN_VARIABLE.matcher(name).matches())
+        .forEach(
+            name ->
+                refusals.add(
+                    place + "variables",
+                    name,
+                    "no variable that Strimzi sets itself",
+                    Refusals.LEAVE_OUT));
+    for (MountSpec mount : pod.mounts()) {
+      String at = place + "mounts[" + mount.path() + "].";
+      refusals.unlessDefault(
+          at + "plugins", mount.plugins(), false, "Strimzi takes plug-ins from its image");
+      if (!mount.path().startsWith("/mnt/")) {
+        refusals.add(
+            at + "path",
+            mount.path(),
+            "a folder in /mnt, as Strimzi requires",
+            "move the folder there");
+      }
+      if (mount.kind() == MountSpec.Kind.IMAGE && api != StrimziApi.V1) {
+        refusals.add(
+            at + "kind",
+            mount.kind(),
+            "another kind, since Strimzi 0.45 has no image volumes",
+            "use a claim");
+      }
+    }
   }
 
   private int lastId(NodeRole role, NodeSpec nodes) {

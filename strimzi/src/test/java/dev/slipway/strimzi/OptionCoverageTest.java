@@ -21,6 +21,7 @@ import dev.slipway.core.model.JmxSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.QuotaSpec;
@@ -90,6 +91,19 @@ class OptionCoverageTest {
             cluster()
                 .kraft(kraft -> kraft.controllers(1).setting("num.io.threads", "2"))
                 .kafka(1)
+                .build(),
+            cluster()
+                .kraft()
+                .kafka(
+                    kafka ->
+                        kafka
+                            .brokers(1)
+                            .pod(
+                                pod ->
+                                    pod.withoutIds(true)
+                                        .jsonLogs(true)
+                                        .logLevel("root", "WARN")
+                                        .mount(MountSpec.claim("jars", "/mnt/jars").asPlugins())))
                 .build(),
             plain.toBuilder()
                 .monitoring(monitoring -> monitoring.nodes(false).consumerLag())

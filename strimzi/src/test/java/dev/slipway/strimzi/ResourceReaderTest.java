@@ -136,8 +136,8 @@ class ResourceReaderTest {
     assertThat(read.omissions())
         .containsExactly(
             "Kafka shop, spec.kafka.config.broker.rack (line 25): the operator ignores this setting",
-            "Kafka shop, spec.cruiseControl (line 28): the specification can't express it",
-            "Kafka shop, spec.kafka.rack (line 26): the specification can't express it");
+            "Kafka shop, spec.cruiseControl (line 28): the specification can't express it");
+    assertThat(spec.kafka().rackLabel()).isPresent();
   }
 
   @Test

@@ -20,14 +20,18 @@ import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NodeAddressType;
+import dev.slipway.core.model.NodeRequirement;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.model.Toleration;
+import dev.slipway.core.model.VariableSpec;
 import dev.slipway.exposure.AddressSharing;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Specifications that use every option. */
@@ -37,11 +41,19 @@ final class Specs {
   private static <B extends NodeSpec.Builder<B>> B options(B nodes) {
     return nodes
         .storage(persistent("10Gi", "fast"))
-        .resources(resources -> resources.heap("1Gi").memory("2Gi").cpu("500m"))
+        .resources(
+            resources ->
+                resources
+                    .heap("1Gi")
+                    .memory("2Gi")
+                    .memoryRequest("1536Mi")
+                    .cpu("500m")
+                    .cpuLimit("2"))
         .placement(
             placement ->
                 placement
                     .nodeSelector("disk", "ssd")
+                    .nodeAffinity(NodeRequirement.notIn("pool", "spot", "gpu"))
                     .antiAffinity(AntiAffinity.REQUIRED)
                     .spread(SpreadSpec.overZones(3))
                     .toleration(
@@ -52,7 +64,13 @@ final class Specs {
                 pod.label("team", "shop")
                     .annotation("note", "a: b")
                     .environment("GREETING", "$(HOME)")
-                    .imagePullSecret("registry"));
+                    .imagePullSecret("registry")
+                    .variable(VariableSpec.fromSecret("TOKEN", "tokens", "kafka"))
+                    .mount(MountSpec.configMap("rules", "/mnt/rules"))
+                    .gracePeriod(Duration.ofMinutes(10))
+                    .priorityClass("high")
+                    .groupId(3000)
+                    .claimAnnotation("backup", "daily"));
   }
 
   /** Returns a secured cluster in KRaft mode with all options that Strimzi has. */
@@ -65,6 +83,7 @@ final class Specs {
                     .layout(layout -> layout.firstId(100).userId(2000))
                     .version("4.2.1")
                     .image("example.com/strimzi/kafka:4.2.1")
+                    .zonesAsRacks()
                     .clientPort(9192)
                     .internalPort(9193)
                     .setting("log.retention.ms", "7200000")
