@@ -97,6 +97,7 @@ class DurationsTest {
             "BrokerQuestion.whoAnswers",
             // Settings of Prometheus, which the DurationsTest of the module monitoring tests.
             "Builder.alertAfter",
+            "Builder.gracePeriod",
             "Builder.interval",
             "Builder.patience",
             "Builder.retention",

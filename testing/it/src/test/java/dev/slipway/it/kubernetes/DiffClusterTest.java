@@ -3,6 +3,7 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.exposure.Exposures.portForward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,6 +63,9 @@ class DiffClusterTest {
     private int dynamicSetting = 1;
     private int staticSetting = 1;
     private int label = 1;
+    private int partitions = 1;
+    private int retention = 1;
+    private int users = 1;
     private boolean exposed;
 
     void change(int attribute) {
@@ -64,6 +75,9 @@ class DiffClusterTest {
         case 2 -> dynamicSetting++;
         case 3 -> staticSetting++;
         case 4 -> label++;
+        case 5 -> partitions++;
+        case 6 -> retention++;
+        case 7 -> users++;
         default -> exposed = !exposed;
       }
     }
@@ -80,7 +94,21 @@ class DiffClusterTest {
                         .setting("log.retention.hours", String.valueOf(100 + dynamicSetting))
                         .setting("queued.max.requests", String.valueOf(500 + staticSetting));
                     IntStream.range(0, topics).forEach(topic -> kafka.topic("t" + topic));
+                    kafka.topic(
+                        "orders",
+                        topic ->
+                            topic
+                                .partitions(partitions)
+                                .replicas(1)
+                                .setting("retention.ms", retention + "000000"));
                   })
+              .expose(portForward())
+              .secured(
+                  security ->
+                      IntStream.range(0, users)
+                          .forEach(
+                              number ->
+                                  security.user("user-" + number, user -> user.produce("orders"))))
               .build()
               .toBuilder()
               .label("revision", "r" + label);
@@ -90,25 +118,82 @@ class DiffClusterTest {
 
   @Test
   @Repeat
-  void listsAllChangesOfDeployment() {
+  void listsAllChangesOfDeployment() throws Exception {
     real.registerNamespace(NAME);
     Random random = new Random(Long.getLong("walk.seed", 1));
     Attributes attributes = new Attributes();
+    Set<List<String>> state;
     try (KubernetesDeployment first = real.target().deploy(attributes.spec())) {
-      assertThat(first.plan().brokers()).hasSize(1);
+      state = stateInKafka(first);
     }
     for (int attribute : order(random)) {
       attributes.change(attribute);
       ClusterSpec spec = attributes.spec();
       Changes listed = real.target().diff(spec);
       Map<String, Object> before = objects();
+      Set<List<String>> former = state;
 
       try (KubernetesDeployment changed = real.target().deploy(spec)) {
         assertThat(changed.plan().spec()).isEqualTo(spec);
+        state = stateInKafka(changed);
       }
 
       assertThat(differing(before, objects())).as("%s", listed).isEqualTo(objectNames(listed));
+      for (List<String> words : state) {
+        if (!former.contains(words)) {
+          assertThat(listed.toString().lines())
+              .as("%s in %s", words, listed)
+              .anyMatch(line -> words.stream().allMatch(line::contains));
+        }
+      }
     }
+  }
+
+  /**
+   * Returns the partitions and settings of topics, the dynamic defaults of brokers and the ACLs,
+   * each as the words that describe it.
+   */
+  private static Set<List<String>> stateInKafka(KubernetesDeployment kafka) throws Exception {
+    Set<List<String>> state = new HashSet<>();
+    try (Admin admin = Admin.create(kafka.clientSettings())) {
+      List<ConfigResource> resources =
+          new ArrayList<>(List.of(new ConfigResource(ConfigResource.Type.BROKER, "")));
+      for (TopicDescription topic :
+          admin.describeTopics(admin.listTopics().names().get()).allTopicNames().get().values()) {
+        state.add(
+            List.of(
+                "Topic " + topic.name(), "partitions", String.valueOf(topic.partitions().size())));
+        resources.add(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()));
+      }
+      admin
+          .describeConfigs(resources)
+          .all()
+          .get()
+          .forEach(
+              (resource, config) ->
+                  config.entries().stream()
+                      .filter(
+                          entry ->
+                              entry.source()
+                                  == (resource.isDefault()
+                                      ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
+                                      : ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG))
+                      .forEach(
+                          entry ->
+                              state.add(
+                                  List.of(
+                                      resource.name(),
+                                      entry.name(),
+                                      resource.isDefault() ? "" : entry.value()))));
+      for (AclBinding acl : admin.describeAcls(AclBindingFilter.ANY).values().get()) {
+        state.add(
+            List.of(
+                acl.entry().principal().replaceFirst("User:(CN=)?", ""),
+                acl.entry().operation().name(),
+                acl.pattern().name()));
+      }
+    }
+    return state;
   }
 
   /**
@@ -200,7 +285,7 @@ class DiffClusterTest {
   private static List<Integer> order(Random random) {
     List<Integer> order = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
-      List<Integer> attributes = new ArrayList<>(IntStream.range(0, 6).boxed().toList());
+      List<Integer> attributes = new ArrayList<>(IntStream.range(0, 9).boxed().toList());
       Collections.shuffle(attributes, random);
       order.addAll(attributes);
     }
@@ -215,7 +300,11 @@ class DiffClusterTest {
     return listed.changes().stream()
         .filter(change -> change.action() == Action.RESTART || !change.object().startsWith("Pod "))
         .map(Change::object)
-        .filter(object -> !object.equals("all brokers") && !object.startsWith("Topic "))
+        .filter(
+            object ->
+                !object.equals("all brokers")
+                    && !object.startsWith("Topic ")
+                    && !object.startsWith("User:"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

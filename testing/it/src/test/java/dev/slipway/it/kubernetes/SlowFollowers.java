@@ -1,0 +1,71 @@
+package dev.slipway.it.kubernetes;
+
+import dev.slipway.core.target.Deployment;
+import dev.slipway.it.embedded.Until;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Keeps replicas that are not in sync from catching up, by the lowest replication throttle. */
+final class SlowFollowers implements AutoCloseable {
+  private final Admin admin;
+
+  SlowFollowers(Deployment cluster) throws ExecutionException, InterruptedException {
+    admin = Admin.create(cluster.clientSettings());
+    for (String topic : admin.listTopics().names().get()) {
+      set(new ConfigResource(ConfigResource.Type.TOPIC, topic), "replicas", "*");
+    }
+    set(new ConfigResource(ConfigResource.Type.BROKER, ""), "rate", "1");
+  }
+
+  private void set(ConfigResource resource, String what, String value)
+      throws ExecutionException, InterruptedException {
+    admin
+        .incrementalAlterConfigs(
+            Map.of(
+                resource,
+                Stream.of("leader", "follower")
+                    .map(
+                        side ->
+                            new AlterConfigOp(
+                                new ConfigEntry(side + ".replication.throttled." + what, value),
+                                AlterConfigOp.OpType.SET))
+                    .toList()))
+        .all()
+        .get();
+  }
+
+  /** Lets the replicas catch up. */
+  void release() throws ExecutionException, InterruptedException {
+    set(new ConfigResource(ConfigResource.Type.BROKER, ""), "rate", "1000000000");
+  }
+
+  /** Waits until a broker serves and has found that it lags. */
+  static void awaitLagging(KubernetesClient client, String namespace, String broker)
+      throws Exception {
+    Until.met(
+        () ->
+            client
+                .v1()
+                .events()
+                .inNamespace(namespace)
+                .withField("involvedObject.name", broker)
+                .list()
+                .getItems()
+                .stream()
+                .anyMatch(
+                    event ->
+                        String.valueOf(event.getMessage())
+                            .contains("replicas that are not in sync yet")));
+  }
+
+  @Override
+  public void close() {
+    admin.close();
+  }
+}
