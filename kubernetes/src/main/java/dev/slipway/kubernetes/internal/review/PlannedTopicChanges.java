@@ -75,8 +75,7 @@ public final class PlannedTopicChanges {
       grow.accept("of any client", "default.replication.factor");
     } else if (!minimum(deployed).equals(minimum(next))) {
       changes.put(
-          "of any client",
-          "more replicas, if it has several, but no more than the new min.insync.replicas");
+          "of any client", "more replicas, if it has between 2 and the new min.insync.replicas");
     }
     return changes;
   }

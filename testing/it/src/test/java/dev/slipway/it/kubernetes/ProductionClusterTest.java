@@ -6,9 +6,11 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MountSpec;
+import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.model.VariableSpec;
 import dev.slipway.core.problem.ApplyException;
@@ -22,14 +24,20 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.manifest.Patches;
+import dev.slipway.testing.Repeat;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests racks, options of pods, evictions, approvals and maintenance on one secured cluster. */
 @Tag("cluster")
@@ -126,6 +134,51 @@ class ProductionClusterTest {
     assertThat(real.target().manifests(large).toYaml())
         .contains("-Xmx8388608k")
         .doesNotContain("-Xmx5242880k");
+  }
+
+  @ParameterizedTest
+  @Repeat
+  @ValueSource(booleans = {false, true})
+  void writesJsonLogsWithChosenLevels(boolean isKraft) throws Exception {
+    String name = real.registerNamespace("logs-" + isKraft);
+    Consumer<PodSpec.Builder> logs =
+        pod ->
+            pod.jsonLogs(true)
+                .logLevel("root", "warn")
+                .logLevel("org.apache.zookeeper.server", "INFO")
+                .logLevel("kafka.server", "INFO");
+    var quorum =
+        isKraft
+            ? cluster(name).kraft(controllers -> controllers.controllers(1).pod(logs))
+            : cluster(name).zookeeper(servers -> servers.servers(1).pod(logs));
+    real.target()
+        .deploy(
+            quorum
+                .kafka(kafka -> kafka.brokers(1).version(isKraft ? "4.3.1" : "3.9.2").pod(logs))
+                .build())
+        .close();
+
+    for (Pod pod : real.client().pods().inNamespace(name).list().getItems()) {
+      List<String> lines =
+          real.client()
+              .pods()
+              .resource(pod)
+              .getLog()
+              .lines()
+
+              // The commands before the server print plain text.
+              .filter(line -> line.startsWith("{"))
+              .toList();
+      assertThat(lines).as(pod.getMetadata().getName()).isNotEmpty();
+      for (String line : lines) {
+        JsonNode entry = new ObjectMapper().readTree(line);
+        if (entry.path("level").asText().equals("INFO")) {
+          assertThat(entry.path("logger").asText(entry.path("loggerName").asText()))
+              .as(line)
+              .matches("(org\\.apache\\.zookeeper|kafka)\\.server\\..*");
+        }
+      }
+    }
   }
 
   private PodResource broker(int id) {
