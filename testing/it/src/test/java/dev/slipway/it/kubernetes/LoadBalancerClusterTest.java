@@ -167,7 +167,7 @@ class LoadBalancerClusterTest {
 
   @Test
   @Order(3)
-  void swapsTwoAddresses() throws Exception {
+  void swapsTwoAddressesAndMaintainsThem() throws Exception {
     assignAddress(0, "10.99.1.111");
     assignAddress(1, "10.99.1.100");
     Map<String, String> before = uids();
@@ -176,6 +176,17 @@ class LoadBalancerClusterTest {
       kafka.verify(Until.LIMIT).orThrow();
       assertThat(kafka.bootstrapServers()).isEqualTo("10.99.1.111:9094,10.99.1.100:9094");
     }
+    assertThat(uids()).isEqualTo(before);
+
+    for (String address : List.of("10.99.1.112", "10.99.1.100")) {
+      assignAddress(1, address);
+
+      assertThat(target().maintain(NAME, NAME).steps())
+          .extracting(Step::kind)
+          .containsExactly(Step.Kind.ADVERTISE);
+      assertThat(advertised("10.99.1.111")).containsEntry(1, new Endpoint(address, 9_094));
+    }
+    assertThat(target().maintain(NAME, NAME).isEmpty()).isTrue();
     assertThat(uids()).isEqualTo(before);
   }
 

@@ -32,6 +32,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,6 +181,46 @@ class ProductionClusterTest {
         }
       }
     }
+  }
+
+  @Test
+  @Repeat
+  void reportsProgressOfRollingRestart() throws Exception {
+    ClusterSpec spec =
+        cluster(real.registerNamespace("progress"))
+            .kraft(1)
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(3)
+                        .storage(persistent("1Gi"))
+                        .setting("replica.fetch.max.bytes", "100"))
+            .expose(nodePortPerBroker())
+            .build();
+    ClusterSpec next =
+        cluster(spec).kafka(kafka -> kafka.setting("queued.max.requests", "400")).build();
+    List<String> messages = new CopyOnWriteArrayList<>();
+    try (KubernetesDeployment kafka = real.target().deploy(spec);
+        Ledger ledger = Ledger.open(kafka);
+        SlowFollowers followers = new SlowFollowers(kafka)) {
+      CompletableFuture<Void> restart =
+          CompletableFuture.runAsync(
+              () ->
+                  real.target()
+                      .progress(progress -> messages.add(progress.message()))
+                      .deploy(next)
+                      .close());
+      Until.met(
+          () ->
+              restart.isDone()
+                  || messages.stream().anyMatch(message -> message.endsWith("MiB to catch up")));
+      assertThat(messages).contains("broker 1 of 3").doesNotContain("broker 2 of 3");
+
+      followers.release();
+      restart.get();
+      ledger.check();
+    }
+    assertThat(messages).contains("broker 3 of 3");
   }
 
   private PodResource broker(int id) {
