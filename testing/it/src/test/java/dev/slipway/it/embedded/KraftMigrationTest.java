@@ -89,6 +89,7 @@ class KraftMigrationTest {
   }
 
   @Test
+  @Repeat
   void rollsBackAfterTenElections() throws Exception {
     try (Ledger ledger = written(ZOOKEEPER)) {
       rollBack(Phase.KRAFT_BROKERS, "during", ledger);

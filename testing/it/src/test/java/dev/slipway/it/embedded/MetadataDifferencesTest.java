@@ -166,6 +166,7 @@ class MetadataDifferencesTest {
   }
 
   @Test
+  @Repeat
   void rollsBackWithoutAclThatZooKeeperCannotStoreOnlyOnRequest() throws Exception {
     holdWithSlash();
 
