@@ -35,6 +35,7 @@ class ClusterInUseTest {
   private final EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
 
   @Test
+  @Repeat
   void startsMigratesAndBacksUpWhilePartitionMoves(@TempDir Path data, @TempDir Path backup)
       throws Exception {
     ClusterSpec zookeeper =

@@ -177,6 +177,7 @@ class KraftMigrationTest {
   }
 
   @Test
+  @Repeat
   void reportsMetadataThatOnlyZooKeeperHas() throws Exception {
     target.deploy(ZOOKEEPER).close();
     try (EmbeddedDeployment kafka = target.deploy(until(Phase.DUAL_WRITE, ZOOKEEPER, KRAFT));

@@ -154,6 +154,7 @@ class SecurityTest {
    */
   @Test
   @Tag("thorough")
+  @Repeat
   void replacePermissionsOfDataFolder(@TempDir Path folder) throws Exception {
     EmbeddedTarget target = EmbeddedTarget.create().oneProcessPerNode().dataIn(folder);
     ClusterSpec before =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.Repeat;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,6 +23,7 @@ class CertificateMetricClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 
   @Test
+  @Repeat
   void reportsRenewalWithoutRestart() throws Exception {
     ClusterSpec spec =
         cluster(real.registerNamespace("due-metric"))

@@ -9,6 +9,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestGroup;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -211,6 +212,7 @@ class ConcurrentDeploymentsClusterTest {
   }
 
   @Test
+  @Repeat
   void completesKilledDeployment() throws Exception {
     real.registerNamespace("killed");
     real.registerNamespace("killed-kraft");

@@ -262,6 +262,7 @@ class DiffClusterTest {
   }
 
   @Test
+  @Repeat
   void refusesRestartOfOnlyControllerWithoutVolume() {
     ClusterSpec before =
         cluster(real.registerNamespace("lone-kept"))

@@ -154,6 +154,7 @@ class FaultsClusterTest {
   }
 
   @Test
+  @Repeat
   void failsEarlyForDenyingWebhook(@TempDir Path folder) throws Exception {
     // Some API servers of 1.20 are built without support for webhooks.
     assumeMinorVersion(25);

@@ -112,6 +112,7 @@ class KraftMigrationClusterTest {
   }
 
   @Test
+  @Repeat
   void rollsBackAfterInterruption() throws Exception {
     ClusterSpec zookeeper = withZooKeeper("kraft-back", 1, 2);
     try (KubernetesDeployment kafka = real.target().deploy(zookeeper);

@@ -33,6 +33,7 @@ class LayoutClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 
   @Test
+  @Repeat
   void scalesVerifiesStopsBacksUpAndMigrates(@TempDir Path folder) throws Exception {
     ClusterSpec two =
         cluster(real.registerNamespace("layout"))

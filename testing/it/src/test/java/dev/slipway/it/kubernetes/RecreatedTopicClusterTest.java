@@ -9,6 +9,7 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.it.embedded.RecreatedTopics;
 import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.Repeat;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ class RecreatedTopicClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 
   @Test
+  @Repeat
   void keepsItsSettingsAfterRestart() throws Exception {
     ClusterSpec spec =
         cluster(real.registerNamespace("recreated"))

@@ -8,6 +8,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.it.embedded.Until;
+import dev.slipway.testing.Repeat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,7 @@ class ReleasedDataTest {
 
   @Test
   @Tag("thorough")
+  @Repeat
   void rollsBackHeldMigration() throws Exception {
     endHeldMigration(ReleasedSpecs.diary());
   }
