@@ -46,7 +46,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -135,50 +134,10 @@ public final class KafkaAdmin implements ClusterAdmin {
   @Override
   public Optional<String> whyNotRestart(int broker) {
     try {
-      // The minimum matters only for topics that lack a replica on another broker.
-      List<TopicDescription> topics =
-          TopicReader.all(admin).stream()
-              .filter(
-                  topic ->
-                      topic.partitions().stream()
-                          .anyMatch(
-                              partition ->
-                                  reason(broker, topic.name(), partition, Integer.MAX_VALUE)
-                                      .isPresent()))
-              .toList();
-      Map<String, Integer> minimums =
-          TopicMinimums.inForce(admin, topics.stream().map(TopicDescription::name).toList());
-      for (TopicDescription topic : topics) {
-        for (TopicPartitionInfo partition : topic.partitions()) {
-          Optional<String> reason =
-              reason(broker, topic.name(), partition, minimums.getOrDefault(topic.name(), 1));
-          if (reason.isPresent()) {
-            return reason;
-          }
-        }
-      }
-      return Optional.empty();
+      return new RestartCheck(admin).whyNot(broker);
     } catch (ExecutionException | TimeoutException e) {
       return Optional.of(unanswered(e));
     }
-  }
-
-  static Optional<String> reason(
-      int broker, String topic, TopicPartitionInfo partition, int minimum) {
-    boolean replica = partition.replicas().stream().anyMatch(node -> node.id() == broker);
-    int needed = Math.min(minimum, partition.replicas().size() - 1);
-    long left = partition.isr().stream().filter(node -> node.id() != broker).count();
-    return !replica || left >= needed
-        ? Optional.empty()
-        : Optional.of(
-            topic
-                + "-"
-                + partition.partition()
-                + " would have "
-                + left
-                + " of "
-                + needed
-                + " replicas in sync");
   }
 
   @Override
