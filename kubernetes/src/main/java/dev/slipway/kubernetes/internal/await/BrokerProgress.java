@@ -39,10 +39,21 @@ public final class BrokerProgress {
   private final Map<String, TimeLimit> stalls = new ConcurrentHashMap<>();
   private final Set<String> restarted = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
-  private TimeLimit pause = TimeLimit.in(INTERVAL);
+  private TimeLimit pause;
 
+  /**
+   * Creates the watch.
+   *
+   * @param isNew whether the cluster is being created. Its brokers seldom have logs, so the first
+   *     check comes later
+   */
   public BrokerProgress(
-      KubernetesClient client, KubernetesAccess access, PodWatch watch, ProgressTracker tracker) {
+      KubernetesClient client,
+      KubernetesAccess access,
+      PodWatch watch,
+      ProgressTracker tracker,
+      boolean isNew) {
+    this.pause = TimeLimit.in(isNew ? tracker.limit().dividedBy(4) : INTERVAL);
     this.client = client;
     this.access = access;
     this.watch = watch;

@@ -40,7 +40,12 @@ public record PodOperations(
             watch,
             context.tracker(),
             new NodeDiagnosis(context.client(), plan, rollout.access(), watch),
-            new BrokerProgress(context.client(), rollout.access(), watch, context.tracker()),
+            new BrokerProgress(
+                context.client(),
+                rollout.access(),
+                watch,
+                context.tracker(),
+                rollout.difference().pods().isEmpty()),
             pods -> racks.ifPresent(file -> file.updateFor(pods)));
     return new PodOperations(
         rollout.difference(),
