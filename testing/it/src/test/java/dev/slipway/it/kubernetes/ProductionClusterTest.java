@@ -198,7 +198,7 @@ class ProductionClusterTest {
             .expose(nodePortPerBroker())
             .build();
     ClusterSpec next =
-        cluster(spec).kafka(kafka -> kafka.setting("queued.max.requests", "400")).build();
+        cluster(spec).kafka(kafka -> kafka.resources(own -> own.heap("400Mi"))).build();
     List<String> messages = new CopyOnWriteArrayList<>();
     try (KubernetesDeployment kafka = real.target().deploy(spec);
         Ledger ledger = Ledger.open(kafka);
@@ -214,6 +214,7 @@ class ProductionClusterTest {
           () ->
               restart.isDone()
                   || messages.stream().anyMatch(message -> message.endsWith("MiB to catch up")));
+      assertThat(restart).isNotDone();
       assertThat(messages).contains("broker 1 of 3").doesNotContain("broker 2 of 3");
 
       followers.release();
