@@ -37,7 +37,13 @@
     <module>kafka-server</module>
     <module>kafka-server-4.3</module>
     <module>embedded</module>
+    <module>testkit</module>
     <module>junit5</module>
+    <module>spring-boot</module>
+    <module>connect-server</module>
+    <module>connect</module>
+    <module>schema-registry-server</module>
+    <module>schema-registry</module>
     <module>quickstart</module>
     <module>examples</module>
     <module>testing/support</module>
@@ -60,6 +66,9 @@
     <!-- The newest that fits into a ConfigMap. -->
     <jmx-exporter.version>0.20.0</jmx-exporter.version>
     <kafka.version>3.9.2</kafka.version>
+    <!-- The oldest versions of Spring that are supported. -->
+    <spring-boot.version>3.5.0</spring-boot.version>
+    <spring.version>6.2.7</spring.version>
     <!-- The one Kafka was compiled with. -->
     <scala.version>2.13.15</scala.version>
     <slf4j.version>2.0.17</slf4j.version>

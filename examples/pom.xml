@@ -94,6 +94,11 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
+      <artifactId>slipway-connect</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
       <artifactId>slipway-strimzi</artifactId>
     </dependency>
     <dependency>
@@ -152,6 +157,7 @@
                 <!-- What documented code shows is compiled by the tests themselves. -->
                 <dependency>dev.slipway:slipway-junit5</dependency>
                 <dependency>dev.slipway:slipway-k3s</dependency>
+                <dependency>dev.slipway:slipway-connect</dependency>
                 <dependency>org.apache.kafka:kafka-clients</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration>

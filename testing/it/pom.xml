@@ -65,6 +65,33 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
+      <artifactId>slipway-connect</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-schema-registry</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-spring-boot</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
       <artifactId>slipway-strimzi</artifactId>
       <scope>test</scope>
     </dependency>
@@ -121,6 +148,11 @@
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-tls</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -327,6 +359,10 @@
                 <dependency>dev.slipway:slipway-page</dependency>
                 <!-- Read by the tests of the architecture and of the API. -->
                 <dependency>dev.slipway:slipway-k3s</dependency>
+                <dependency>dev.slipway:slipway-connect</dependency>
+                <dependency>dev.slipway:slipway-schema-registry</dependency>
+                <dependency>dev.slipway:slipway-spring-boot</dependency>
+                <dependency>org.springframework*</dependency>
                 <dependency>dev.slipway:slipway-verify</dependency>
                 <dependency>org.slf4j:slf4j-jdk14</dependency>
               </ignoredUnusedDeclaredDependencies>

@@ -60,7 +60,7 @@ class BundleIndex {
     descriptor.put("digest", sha256(lines));
     StringBuilder properties = new StringBuilder();
     descriptor.forEach((key, value) -> properties.append(key).append('=').append(value).append('\n'));
-    Files.writeString(root.resolve("META-INF/slipway/server-bundle.properties"), properties);
+    Files.writeString(root.resolve(descriptor.getOrDefault("file", "META-INF/slipway/server-bundle.properties")), properties);
   }
 
   /**

@@ -36,13 +36,13 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
-      <artifactId>slipway-junit5</artifactId>
+      <artifactId>slipway-spring-boot</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
-      <artifactId>slipway-embedded</artifactId>
+      <artifactId>slipway-tls</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>

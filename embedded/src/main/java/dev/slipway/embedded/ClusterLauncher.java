@@ -16,6 +16,7 @@ import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import dev.slipway.embedded.internal.folder.UserTempFolder;
+import dev.slipway.embedded.internal.network.ClusterProxies;
 import dev.slipway.embedded.internal.port.ClusterPorts;
 import dev.slipway.embedded.internal.port.PortReservations;
 import dev.slipway.embedded.internal.process.ClassDataArchive;
@@ -47,6 +48,7 @@ final class ClusterLauncher {
   private final StartupTimings phases = new StartupTimings();
   private final ProcessDeadline limit;
   private final Optional<Consumer<MetadataStores>> beforeBrokers;
+  private final ClusterProxies proxies = new ClusterProxies();
   private boolean startsBrokers = true;
 
   ClusterLauncher(ClusterSpec spec, EmbeddedOptions options) {
@@ -179,9 +181,12 @@ final class ClusterLauncher {
     NodeFailureLog failures = new NodeFailureLog();
     NodeProcesses hosts = hosts(plan, servers, folder, failures);
     Map<String, EmbeddedNode> nodes = nodes(plan, hosts, files);
-    ExclusiveRuntime runtime = new ExclusiveRuntime(folder, ports, hosts.all());
+    ExclusiveRuntime runtime = new ExclusiveRuntime(folder, ports, hosts.all(), proxies);
     EmbeddedDeployment deployment = new EmbeddedDeployment(plan, runtime, nodes, failures, phases);
     try {
+      if (options.networkFaults()) {
+        openProxies(plan, ports);
+      }
       phases.timed("launch", () -> launch(plan, nodes, files));
       if (options.reuse().isPresent()) {
         hosts.all().forEach(host -> limit.join(host.process().hold(chosen)));
@@ -248,7 +253,7 @@ final class ClusterLauncher {
         options.processPerNode(),
         roles,
         new JvmMemory(options, plan),
-        servers.bundle(),
+        servers.bundle().with(options.plugins()),
         servers.jvmOptions(),
         folder,
         failures);
@@ -284,7 +289,16 @@ final class ClusterLauncher {
   /** Starts the child JVMs, and writes the configuration of the nodes while the JVMs boot. */
   private void launch(ClusterPlan plan, Map<String, EmbeddedNode> nodes, DataFolder files) {
     nodes.values().forEach(node -> node.host().process());
-    writing(files, () -> files.write(plan));
+    writing(files, () -> files.write(plan, proxies::bound));
+  }
+
+  private void openProxies(ClusterPlan plan, PortReservations ports) {
+    try {
+      proxies.open(plan, ports::any);
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "proxies of cluster '" + plan.name() + "': " + e.getMessage(), e);
+    }
   }
 
   private void writing(DataFolder files, Writing work) {

@@ -1,7 +1,9 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.target.BrokerNetwork;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The folder and processes of a cluster, and how they are released when its deployment ends. */
 interface ClusterRuntime {
@@ -32,4 +34,9 @@ interface ClusterRuntime {
 
   /** Ends the cluster, keeps its folder, and returns the path of the folder. */
   Path keep();
+
+  /** Returns the proxy of a broker; empty if clients connect directly. */
+  default Optional<BrokerNetwork> network(int broker) {
+    return Optional.empty();
+  }
 }

@@ -23,6 +23,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -217,8 +218,10 @@ final class DataFolder {
   /**
    * Writes the configuration of every node, and the list of topics. Existing data stays, except
    * that of KRaft in a rollback.
+   *
+   * @param listeners changes the setting {@code listeners} of a broker
    */
-  void write(ClusterPlan plan) throws IOException {
+  void write(ClusterPlan plan, UnaryOperator<String> listeners) throws IOException {
     if (MigrationSpec.phaseOf(plan.spec())
         .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))) {
       deleteKraftData(plan);
@@ -238,7 +241,8 @@ final class DataFolder {
     }
     for (BrokerPlan broker : plan.brokers()) {
       // All addresses on this machine are known before a broker starts.
-      writeKafka(broker, broker.config().whenKnown().orElseThrow());
+      writeKafka(
+          broker, changed(broker.config().whenKnown().orElseThrow(), "listeners", listeners));
     }
     if (!plan.voters().isEmpty()) {
       for (ControllerPlan controller : plan.controllers()) {
@@ -290,18 +294,20 @@ final class DataFolder {
     String folder = root.relativize(Path.of(node.folder())).toString();
     write(
         node.name(),
-        !node.folder().contains(",")
-            ? file
-            : new ConfigFile(
-                file.name(),
-                file.settings().stream()
-                    .map(
-                        setting ->
-                            setting.key().equals("log.dirs")
-                                ? new PlannedSetting(
-                                    setting.key(), folder, setting.origin(), setting.reason())
-                                : setting)
-                    .toList()));
+        node.folder().contains(",") ? changed(file, "log.dirs", absolute -> folder) : file);
+  }
+
+  private static ConfigFile changed(ConfigFile file, String key, UnaryOperator<String> change) {
+    return new ConfigFile(
+        file.name(),
+        file.settings().stream()
+            .map(
+                setting ->
+                    setting.key().equals(key)
+                        ? new PlannedSetting(
+                            key, change.apply(setting.value()), setting.origin(), setting.reason())
+                        : setting)
+            .toList());
   }
 
   private void write(String node, ConfigFile config) throws IOException {

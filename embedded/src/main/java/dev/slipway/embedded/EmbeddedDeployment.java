@@ -19,6 +19,7 @@ import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.ClientLogin;
+import dev.slipway.core.target.BrokerNetwork;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.Deployment;
@@ -227,6 +228,11 @@ public final class EmbeddedDeployment implements Deployment {
   @Override
   public EmbeddedNode broker(int id) {
     return (EmbeddedNode) Deployment.super.broker(id);
+  }
+
+  @Override
+  public BrokerNetwork network(int broker) {
+    return runtime.network(broker(broker).id()).orElseGet(() -> Deployment.super.network(broker));
   }
 
   /** Returns the phases of the start with their durations, in order. */

@@ -5,6 +5,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -25,11 +26,20 @@ record EmbeddedOptions(
     Optional<DataSize> directMemory,
     Optional<Duration> reuse,
     boolean holdsBeforeFinalizing,
-    boolean discardsDifferences) {
+    boolean discardsDifferences,
+    boolean networkFaults,
+    List<Path> plugins) {
   private static final Duration READY_LIMIT = Duration.ofMinutes(2);
 
   EmbeddedOptions {
     ignored = Set.copyOf(ignored);
+    plugins = List.copyOf(plugins);
+    if (reuse.isPresent() && (networkFaults || !plugins.isEmpty())) {
+      throw new IllegalArgumentException(
+          "reused: with "
+              + (networkFaults ? "network faults" : "plug-ins")
+              + " (expected: neither network faults nor plug-ins, since other runs use the cluster)");
+    }
     if (reuse.isPresent() && (processPerNode || data.isPresent())) {
       throw new IllegalArgumentException(
           "reused: %s (expected: neither data folder nor process per node, since other runs use the cluster)"
@@ -50,7 +60,9 @@ record EmbeddedOptions(
         Optional.empty(),
         Optional.empty(),
         false,
-        false);
+        false,
+        false,
+        List.of());
   }
 
   /** Returns a copy with the changes that are made to a draft. */
@@ -67,7 +79,9 @@ record EmbeddedOptions(
         draft.directMemory,
         draft.reuse,
         draft.holdsBeforeFinalizing,
-        draft.discardsDifferences);
+        draft.discardsDifferences,
+        draft.networkFaults,
+        draft.plugins);
   }
 
   /** A mutable copy of the options. */
@@ -82,6 +96,8 @@ record EmbeddedOptions(
     Optional<Duration> reuse;
     boolean holdsBeforeFinalizing;
     boolean discardsDifferences;
+    boolean networkFaults;
+    List<Path> plugins;
 
     private Draft(EmbeddedOptions options) {
       this.processPerNode = options.processPerNode;
@@ -94,6 +110,8 @@ record EmbeddedOptions(
       this.reuse = options.reuse;
       this.holdsBeforeFinalizing = options.holdsBeforeFinalizing;
       this.discardsDifferences = options.discardsDifferences;
+      this.networkFaults = options.networkFaults;
+      this.plugins = options.plugins;
     }
   }
 }

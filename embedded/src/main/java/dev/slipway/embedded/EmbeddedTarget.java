@@ -17,11 +17,17 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Target;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.process.ClassDataArchive;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +88,64 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   @CheckReturnValue
   public EmbeddedTarget oneProcessPerNode() {
     return with(draft -> draft.processPerNode = true);
+  }
+
+  /**
+   * Puts a proxy between the clients and each broker, so that a test can {@linkplain
+   * EmbeddedDeployment#network(int) cut or delay} their connections. If unspecified, clients
+   * connect directly.
+   */
+  @CheckReturnValue
+  public EmbeddedTarget networkFaults() {
+    return with(draft -> draft.networkFaults = true);
+  }
+
+  /**
+   * Adds jars or folders of classes to the class path of the servers, after their own jars.
+   * Settings can then name plug-ins, such as an authorizer. If unspecified, there are none.
+   *
+   * @throws IllegalArgumentException if one doesn't exist
+   */
+  @CheckReturnValue
+  public EmbeddedTarget plugins(Path... jars) {
+    List<Path> all = new ArrayList<>(options.plugins());
+    for (Path jar : jars) {
+      if (!Files.exists(jar)) {
+        throw new IllegalArgumentException(
+            "plugins: "
+                + jar.toAbsolutePath()
+                + " (expected: an existing jar, or a folder of classes)");
+      }
+      all.add(jar.toAbsolutePath().normalize());
+    }
+    return with(draft -> draft.plugins = all.stream().distinct().toList());
+  }
+
+  /**
+   * Adds the jar or folder that contains a class, like {@link #plugins(Path...)}. Its dependencies
+   * need calls of their own.
+   *
+   * @throws IllegalArgumentException if the class wasn't loaded from a jar or folder of this
+   *     machine
+   */
+  @CheckReturnValue
+  public EmbeddedTarget pluginsOf(Class<?> type) {
+    CodeSource source = type.getProtectionDomain().getCodeSource();
+    URL location = source == null ? null : source.getLocation();
+    String refusal =
+        "pluginsOf: "
+            + type.getName()
+            + " from "
+            + location
+            + " (expected: a class from a jar or folder)\n  fix: name the file with plugins(...)";
+    if (location == null || !location.getProtocol().equals("file")) {
+      throw new IllegalArgumentException(refusal);
+    }
+    try {
+      return plugins(Path.of(location.toURI()));
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(refusal, e);
+    }
   }
 
   /**

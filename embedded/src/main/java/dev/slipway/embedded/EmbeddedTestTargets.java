@@ -36,7 +36,8 @@ public final class EmbeddedTestTargets implements TestTargetProvider {
       if (request.reused()) {
         return target.reused().deploy(request.spec());
       }
-      return (request.oneProcessPerNode() ? target.oneProcessPerNode() : target)
+      EmbeddedTarget chosen = request.networkFaults() ? target.networkFaults() : target;
+      return (request.oneProcessPerNode() ? chosen.oneProcessPerNode() : chosen)
           .deploy(request.spec());
     }
 

@@ -1,14 +1,20 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.target.BrokerNetwork;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import dev.slipway.embedded.internal.network.ClusterProxies;
 import dev.slipway.embedded.internal.port.PortReservations;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 
 /** The folder, ports and processes of a cluster that only this JVM uses. */
 record ExclusiveRuntime(
-    ClusterDirectory run, PortReservations ports, Set<NodeProcessSupervisor> hosts)
+    ClusterDirectory run,
+    PortReservations ports,
+    Set<NodeProcessSupervisor> hosts,
+    ClusterProxies proxies)
     implements ClusterRuntime {
   @Override
   public Path folder() {
@@ -41,6 +47,7 @@ record ExclusiveRuntime(
   @Override
   public void close() {
     hosts.forEach(NodeProcessSupervisor::close);
+    proxies.close();
     run.close();
     ports.close();
   }
@@ -53,8 +60,14 @@ record ExclusiveRuntime(
   @Override
   public Path keep() {
     hosts.forEach(NodeProcessSupervisor::close);
+    proxies.close();
     Path kept = run.keep();
     ports.close();
     return kept;
+  }
+
+  @Override
+  public Optional<BrokerNetwork> network(int broker) {
+    return proxies.of(broker);
   }
 }

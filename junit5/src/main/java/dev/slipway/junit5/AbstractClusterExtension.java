@@ -120,7 +120,8 @@ abstract class AbstractClusterExtension
 
   @Override
   public final boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return InjectionPoint.of(parameter).isFrom(request(context).spec().name());
+    return InjectionPoint.of(parameter).isFrom(request(context).spec().name())
+        && !OtherResolvers.mayResolve(parameter.getParameter(), context);
   }
 
   @Override

@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Connects an injected client as a user of a secured cluster, with the permissions of that user:
  * {@code @As("checkout") Producer<String, String> producer}. If unspecified, injected clients may
- * do everything. On anything but a client, the annotation is refused.
+ * do everything. On a {@link Topic} or a {@link dev.slipway.testkit.TestTopic}, the user may read
+ * and write that topic. On anything else, the annotation is refused.
  *
  * <p>An injected consumer has a group of its own if the user may join groups with a common
  * beginning, such as {@code group("checkout-*")}. Otherwise, it joins the first group of the user.

@@ -1,6 +1,8 @@
 package dev.slipway.junit5;
 
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.testkit.TestClient;
+import dev.slipway.testkit.internal.KeyValues;
 import dev.slipway.verify.KafkaClients;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -65,8 +67,12 @@ final class ClientFactory {
               () ->
                   new KafkaProducer<>(
                       config,
-                      serde(wanted, 0, config).serializer(),
-                      serde(wanted, 1, config).serializer()));
+                      config.containsKey("key.serializer")
+                          ? null
+                          : serde(wanted, 0, config).serializer(),
+                      config.containsKey("value.serializer")
+                          ? null
+                          : serde(wanted, 1, config).serializer()));
       return new Client(producer, () -> producer.close(CLOSE_LIMIT));
     }
     if (Consumer.class.isAssignableFrom(wanted.raw())) {
@@ -81,13 +87,47 @@ final class ClientFactory {
               () ->
                   new KafkaConsumer<>(
                       config,
-                      serde(wanted, 0, config).deserializer(),
-                      serde(wanted, 1, config).deserializer()));
+                      config.containsKey("key.deserializer")
+                          ? null
+                          : serde(wanted, 0, config).deserializer(),
+                      config.containsKey("value.deserializer")
+                          ? null
+                          : serde(wanted, 1, config).deserializer()));
       return new Client(consumer, () -> close(consumer));
     }
     wanted.clientSettings().map(KeyValues::of).ifPresent(config::putAll);
+    if (wanted.raw() == TestClient.class) {
+      TestClient client = TestClient.of(withoutSerdes(wanted, config));
+      return new Client(client, client::close);
+    }
     Admin admin = KafkaClients.making(() -> Admin.create(config));
     return new Client(admin, () -> admin.close(CLOSE_LIMIT));
+  }
+
+  Client topic(InjectionPoint wanted, Topic topic) {
+    Map<String, Object> config = new HashMap<>(settings);
+    config.put("client.id", name);
+    wanted.clientSettings().map(KeyValues::of).ifPresent(config::putAll);
+    Serde<?> keys = serde(wanted, 0, config);
+    Serde<?> values = serde(wanted, 1, config);
+    TestClient client = TestClient.of(withoutSerdes(wanted, config));
+    return new Client(client.topic(topic.name(), keys, values), client::close);
+  }
+
+  private static Map<String, Object> withoutSerdes(
+      InjectionPoint wanted, Map<String, Object> config) {
+    for (String key : config.keySet()) {
+      if (key.matches("(key|value)\\.(de)?serializer|group\\.id")) {
+        throw new ParameterResolutionException(
+            wanted.element()
+                + ": "
+                + key
+                + " for a "
+                + wanted.raw().getSimpleName()
+                + " (expected: no serializer, deserializer or group)\n  fix: use @WithSerde, or inject a Producer or a Consumer");
+      }
+    }
+    return config;
   }
 
   /**
@@ -119,12 +159,10 @@ final class ClientFactory {
    * address of a schema registry. Only then is a serde configured, because that could overwrite
    * what its constructor has set.
    */
-  private static boolean hasSettingsOfItsOwn(InjectionPoint wanted) {
+  private static boolean hasSettingsOfItsOwn(Map<String, Object> config) {
     Set<String> ofClients = new HashSet<>(ProducerConfig.configNames());
     ofClients.addAll(ConsumerConfig.configNames());
-    return wanted.clientSettings().map(KeyValues::of).stream()
-        .flatMap(settings -> settings.keySet().stream())
-        .anyMatch(key -> !ofClients.contains(key));
+    return !ofClients.containsAll(config.keySet());
   }
 
   private Serde<?> serde(InjectionPoint wanted, int index, Map<String, Object> config) {
@@ -133,7 +171,7 @@ final class ClientFactory {
     for (WithSerde own : serdes) {
       if (own.of() == raw) {
         Serde<?> serde = ReflectionSupport.newInstance(own.by());
-        if (hasSettingsOfItsOwn(wanted)) {
+        if (hasSettingsOfItsOwn(config)) {
           // Kafka configures only serializers that it creates itself.
           serde.configure(config, index == 0);
         }
@@ -145,7 +183,9 @@ final class ClientFactory {
         return Serdes.Void();
       }
       try {
-        return Serdes.serdeFrom(known);
+        Serde<?> serde = Serdes.serdeFrom(known);
+        serde.configure(config, index == 0);
+        return serde;
       } catch (IllegalArgumentException unknown) {
         // The exception below reports the type and a fix.
       }

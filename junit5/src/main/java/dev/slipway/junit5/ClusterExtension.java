@@ -5,7 +5,9 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.Target;
 import dev.slipway.dsl.Sentence;
+import dev.slipway.testkit.service.ClusterService;
 import dev.slipway.verify.existing.Twin;
+import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
@@ -76,6 +78,25 @@ public final class ClusterExtension extends ClusterLifecycle {
   @CheckReturnValue
   public TypedClusterExtension<Deployment> oneProcessPerNode() {
     return new TypedClusterExtension<>(request.inProcesses());
+  }
+
+  /**
+   * Lets tests {@linkplain Deployment#network(int) cut and delay} the connections of clients to a
+   * broker of an embedded cluster. Configure a target that is set by {@link #on} directly. If
+   * unspecified, clients connect directly.
+   */
+  @CheckReturnValue
+  public ClusterExtension networkFaults() {
+    return new ClusterExtension(request.withNetworkFaults());
+  }
+
+  /**
+   * Starts a server beside the cluster, such as Kafka Connect, and ends it with the cluster. Tests
+   * get it as a parameter. If unspecified, there is none.
+   */
+  @CheckReturnValue
+  public ClusterExtension with(ClusterService<?> service) {
+    return new ClusterExtension(request.with(List.of(service)));
   }
 
   /**

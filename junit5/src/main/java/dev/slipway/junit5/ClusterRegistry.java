@@ -10,9 +10,15 @@ import dev.slipway.junit5.internal.sharing.ReusePolicy;
 import dev.slipway.junit5.internal.sharing.SharedCluster;
 import dev.slipway.junit5.internal.sharing.SharedTarget;
 import dev.slipway.junit5.internal.sharing.TargetLocations;
+import dev.slipway.testkit.internal.ClusterServers;
+import dev.slipway.testkit.internal.JvmClusters;
+import dev.slipway.testkit.service.ClusterService;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,6 +28,9 @@ final class ClusterRegistry {
   private ClusterRegistry() {}
 
   static SharedCluster find(ExtensionContext context, ClusterRequest request) {
+    if (request.sharing() == Sharing.JVM) {
+      return ofJvm(context, request);
+    }
     // The target is stored first, because stores close their values in reverse order.
     if (request.target().isPresent()) {
       Target<?> target = request.target().get();
@@ -56,8 +65,39 @@ final class ClusterRegistry {
         reused,
         () ->
             open.deploy(
-                new TestTarget.Request(request.spec(), request.oneProcessPerNode(), reused)),
+                new TestTarget.Request(
+                    request.spec(), request.oneProcessPerNode(), reused, request.networkFaults())),
         () -> {});
+  }
+
+  private static SharedCluster ofJvm(ExtensionContext context, ClusterRequest request) {
+    AtomicReference<Optional<Deployment>> launched = new AtomicReference<>(Optional.empty());
+    SharedCluster cluster =
+        find(
+            context,
+            request,
+            request.target(),
+            false,
+            () -> {
+              Deployment running =
+                  request
+                      .target()
+                      .map(target -> JvmClusters.of(request.spec(), target, request.services()))
+                      .orElseGet(
+                          () ->
+                              JvmClusters.of(
+                                  new TestTarget.Request(
+                                      request.spec(),
+                                      request.oneProcessPerNode(),
+                                      false,
+                                      request.networkFaults()),
+                                  request.services()));
+              launched.set(Optional.of(running));
+              return running;
+            },
+            () -> Objects.requireNonNull(launched.get()).ifPresent(JvmClusters::remove));
+    cluster.outliveSession();
+    return cluster;
   }
 
   private static SharedCluster find(
@@ -71,22 +111,37 @@ final class ClusterRegistry {
         switch (request.sharing()) {
           case TEST -> test(context, request);
           case CLASS -> Stores.outermostClass(context);
-          case SESSION -> context.getRoot();
+          case SESSION, JVM -> context.getRoot();
         };
-    String where = request.sharing() == Sharing.SESSION ? "session" : owner.getUniqueId();
-    ExtensionContext.Store store =
-        request.sharing() == Sharing.SESSION ? Stores.ofSession(context) : Stores.of(owner);
+    boolean isOfAllClasses =
+        request.sharing() == Sharing.SESSION || request.sharing() == Sharing.JVM;
+    String where = isOfAllClasses ? request.sharing().name() : owner.getUniqueId();
+    ExtensionContext.Store store = isOfAllClasses ? Stores.ofSession(context) : Stores.of(owner);
     AtomicLong numbers =
         Stores.ofSession(context)
             .getOrComputeIfAbsent("numbers", key -> new AtomicLong(), AtomicLong.class);
+    // The clusters of the JVM start their servers themselves.
+    Supplier<Deployment> withServers =
+        () ->
+            ClusterServers.launch(
+                request.sharing() == Sharing.JVM ? List.of() : request.services(), launch);
     SharedCluster cluster =
         store.getOrComputeIfAbsent(
-            new ClusterKey(where, request.spec(), target, request.oneProcessPerNode(), reused),
+            new ClusterKey(
+                where,
+                request.spec(),
+                target,
+                request.oneProcessPerNode(),
+                reused,
+                request.networkFaults(),
+                request.services()),
             key ->
                 new SharedCluster(
                     request.spec().name(),
                     key,
-                    launch,
+                    request.isOfAnnotation()
+                        ? () -> AnnotationFixes.naming(withServers, request.spec().name())
+                        : withServers,
                     ended,
                     request.sharing() == Sharing.SESSION
                         ? RunConfiguration.of(context).value(ConfigurationProperty.LINGER)
@@ -115,7 +170,13 @@ final class ClusterRegistry {
    * contexts.
    */
   private record ClusterKey(
-      String where, ClusterSpec spec, Object target, boolean oneProcessPerNode, boolean reused) {}
+      String where,
+      ClusterSpec spec,
+      Object target,
+      boolean oneProcessPerNode,
+      boolean reused,
+      boolean networkFaults,
+      List<ClusterService<?>> services) {}
 
   private record TargetKey(String name) {}
 }

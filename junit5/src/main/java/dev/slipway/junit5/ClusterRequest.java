@@ -3,9 +3,15 @@ package dev.slipway.junit5;
 import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.target.Target;
+import dev.slipway.testkit.internal.ClusterServers;
+import dev.slipway.testkit.internal.KeyValues;
+import dev.slipway.testkit.service.ClusterService;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -18,6 +24,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * @param sharing which tests share the cluster
  * @param keepOnFailure whether the cluster's files stay if a test fails
  * @param page whether the cluster has a web page
+ * @param networkFaults whether tests can cut and delay the connections of clients
+ * @param services the servers beside the cluster
+ * @param isOfAnnotation whether errors have to name attributes of {@link SlipwayCluster}
  * @param reused whether the next run can use the cluster again
  */
 record ClusterRequest(
@@ -27,8 +36,17 @@ record ClusterRequest(
     Sharing sharing,
     boolean keepOnFailure,
     boolean reused,
-    boolean page) {
+    boolean page,
+    boolean networkFaults,
+    boolean isOfAnnotation,
+    List<ClusterService<?>> services) {
   ClusterRequest {
+    if (reused && (networkFaults || !services.isEmpty())) {
+      throw new ExtensionConfigurationException(
+          "cluster '"
+              + spec.name()
+              + "': reused, with network faults or services (expected: not reused)");
+    }
     if (reused && !mayBeReused(target, oneProcessPerNode, sharing, keepOnFailure)) {
       throw new ExtensionConfigurationException(
           "cluster '%s': reused, on %s, %s, shared by %s, %s on failure (expected: on the run's target, no process for each node, shared by SESSION, not kept on failure)"
@@ -54,7 +72,9 @@ record ClusterRequest(
    * whether it happens.
    */
   boolean mayBeReused() {
-    return mayBeReused(target, oneProcessPerNode, sharing, keepOnFailure);
+    return !networkFaults
+        && services.isEmpty()
+        && mayBeReused(target, oneProcessPerNode, sharing, keepOnFailure);
   }
 
   /**
@@ -67,7 +87,17 @@ record ClusterRequest(
   }
 
   static ClusterRequest of(ClusterSpec spec) {
-    return new ClusterRequest(spec, Optional.empty(), false, Sharing.SESSION, false, false, false);
+    return new ClusterRequest(
+        spec,
+        Optional.empty(),
+        false,
+        Sharing.SESSION,
+        false,
+        false,
+        false,
+        false,
+        false,
+        List.of());
   }
 
   static ClusterRequest of(SlipwayCluster annotation) {
@@ -76,6 +106,8 @@ record ClusterRequest(
             .name(annotation.name())
             .quorum(
                 annotation.zookeeper() == 0
+                        || (annotation.zookeeper() == 1
+                            && KafkaSpec.isSinceFour(annotation.kafkaVersion()))
                     ? new CombinedKraft()
                     : ZooKeeperSpec.builder().servers(annotation.zookeeper()).build())
             .kafka(
@@ -83,7 +115,7 @@ record ClusterRequest(
                   kafka.brokers(annotation.brokers()).version(annotation.kafkaVersion());
                   KeyValues.of(annotation.brokerSettings()).forEach(kafka::setting);
                   for (String topic : annotation.topics()) {
-                    kafka.topic(topic);
+                    kafka.topic(topic, shape -> shape.partitions(annotation.partitions()));
                   }
                 })
             .build();
@@ -94,33 +126,122 @@ record ClusterRequest(
         annotation.sharing(),
         annotation.keepOnFailure(),
         annotation.reused(),
-        annotation.page());
+        annotation.page(),
+        annotation.networkFaults(),
+        true,
+        ClusterServers.named(annotation.services()));
   }
 
   ClusterRequest on(Target<?> other) {
     return new ClusterRequest(
-        spec, Optional.of(other), oneProcessPerNode, sharing, keepOnFailure, reused, page);
+        spec,
+        Optional.of(other),
+        oneProcessPerNode,
+        sharing,
+        keepOnFailure,
+        reused,
+        page,
+        networkFaults,
+        isOfAnnotation,
+        services);
   }
 
   ClusterRequest inProcesses() {
-    return new ClusterRequest(spec, target, true, sharing, keepOnFailure, reused, page);
+    return new ClusterRequest(
+        spec,
+        target,
+        true,
+        sharing,
+        keepOnFailure,
+        reused,
+        page,
+        networkFaults,
+        isOfAnnotation,
+        services);
   }
 
   ClusterRequest shared(Sharing other) {
-    return new ClusterRequest(spec, target, oneProcessPerNode, other, keepOnFailure, reused, page);
+    return new ClusterRequest(
+        spec,
+        target,
+        oneProcessPerNode,
+        other,
+        keepOnFailure,
+        reused,
+        page,
+        networkFaults,
+        isOfAnnotation,
+        services);
   }
 
   ClusterRequest kept() {
-    return new ClusterRequest(spec, target, oneProcessPerNode, sharing, true, reused, page);
+    return new ClusterRequest(
+        spec,
+        target,
+        oneProcessPerNode,
+        sharing,
+        true,
+        reused,
+        page,
+        networkFaults,
+        isOfAnnotation,
+        services);
   }
 
   ClusterRequest withReuse() {
-    return new ClusterRequest(spec, target, oneProcessPerNode, sharing, keepOnFailure, true, page);
+    return new ClusterRequest(
+        spec,
+        target,
+        oneProcessPerNode,
+        sharing,
+        keepOnFailure,
+        true,
+        page,
+        networkFaults,
+        isOfAnnotation,
+        services);
+  }
+
+  ClusterRequest withNetworkFaults() {
+    return new ClusterRequest(
+        spec,
+        target,
+        oneProcessPerNode,
+        sharing,
+        keepOnFailure,
+        reused,
+        page,
+        true,
+        isOfAnnotation,
+        services);
+  }
+
+  ClusterRequest with(List<ClusterService<?>> more) {
+    return new ClusterRequest(
+        spec,
+        target,
+        oneProcessPerNode,
+        sharing,
+        keepOnFailure,
+        reused,
+        page,
+        networkFaults,
+        isOfAnnotation,
+        Stream.concat(services.stream(), more.stream()).toList());
   }
 
   ClusterRequest withPage() {
     return new ClusterRequest(
-        spec, target, oneProcessPerNode, sharing, keepOnFailure, reused, true);
+        spec,
+        target,
+        oneProcessPerNode,
+        sharing,
+        keepOnFailure,
+        reused,
+        true,
+        networkFaults,
+        isOfAnnotation,
+        services);
   }
 
   /**

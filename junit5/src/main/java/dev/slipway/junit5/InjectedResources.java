@@ -3,6 +3,7 @@ package dev.slipway.junit5;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.junit5.internal.sharing.SharedCluster;
 import dev.slipway.junit5.internal.sharing.TopicDeletion;
+import dev.slipway.testkit.internal.ClusterServers;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -67,12 +68,19 @@ final class InjectedResources implements ExtensionContext.Store.CloseableResourc
 
   /** Returns the value for an injection point, and creates it if needed. */
   Object given(InjectionPoint wanted) {
-    if (wanted.user().isPresent() && !wanted.isClient()) {
+    if (wanted.clientSettings().isPresent() && !wanted.isClient()) {
+      throw new ParameterResolutionException(
+          wanted.element()
+              + ": @ClientSettings on "
+              + wanted.raw().getSimpleName()
+              + " (expected: on a client or a TestTopic)\n  fix: leave it out; @TopicShape(settings = ...) configures a topic");
+    }
+    if (wanted.user().isPresent() && !wanted.isClient() && wanted.raw() != Topic.class) {
       throw new ParameterResolutionException(
           wanted.element()
               + ": @As on "
               + wanted.raw().getSimpleName()
-              + " (expected: on a Producer, a Consumer or an Admin)\n  fix: inject the Deployment without it, and call clientSettingsAs(\""
+              + " (expected: on a client or a topic)\n  fix: inject the Deployment without it, and call clientSettingsAs(\""
               + wanted.user().get()
               + "\")");
     }
@@ -88,8 +96,24 @@ final class InjectedResources implements ExtensionContext.Store.CloseableResourc
                       : deployment.bootstrapServers(listener))
           .orElseGet(deployment::zookeeperConnect);
     }
+    if (wanted.isServer()) {
+      return ClusterServers.of(deployment).stream()
+          .filter(raw::isInstance)
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new ParameterResolutionException(
+                      wanted.element()
+                          + ": no "
+                          + raw.getSimpleName()
+                          + " runs beside the cluster\n  fix: add services = "
+                          + raw.getSimpleName()
+                          + ".class to the annotation, or with("
+                          + raw.getSimpleName()
+                          + ".service()) to the ClusterExtension"));
+    }
     if (raw == Topic.class) {
-      return topic(wanted.shape());
+      return topic(wanted);
     }
     if (Deployment.class.isAssignableFrom(raw)) {
       if (!raw.isInstance(deployment)) {
@@ -104,6 +128,17 @@ final class InjectedResources implements ExtensionContext.Store.CloseableResourc
       return deployment;
     }
     return client(wanted);
+  }
+
+  /** Returns a topic, which the user of the injection point may use. */
+  private synchronized Topic topic(InjectionPoint wanted) {
+    Topic topic = topic(wanted.shape());
+    wanted
+        .user()
+        .ifPresent(
+            user ->
+                closing.addLast(new TopicAdmin(cluster.admin()).grant(topic, user, deployment())));
+    return topic;
   }
 
   /** Returns the topic with the shape's label, and creates it if it does not exist. */
@@ -145,9 +180,19 @@ final class InjectedResources implements ExtensionContext.Store.CloseableResourc
             .map(
                 user ->
                     new ClientFactory(
-                        deployment.clientSettingsAs(user), id, group(user, id), serdes))
-            .orElseGet(() -> new ClientFactory(deployment.clientSettings(), id, id, serdes));
-    ClientFactory.Client client = factory.make(wanted);
+                        ClusterServers.withSettings(deployment, deployment.clientSettingsAs(user)),
+                        id,
+                        group(user, id),
+                        serdes))
+            .orElseGet(
+                () ->
+                    new ClientFactory(
+                        ClusterServers.withSettings(deployment, deployment.clientSettings()),
+                        id,
+                        id,
+                        serdes));
+    ClientFactory.Client client =
+        wanted.isTestTopic() ? factory.topic(wanted, topic(wanted)) : factory.make(wanted);
     closing.push(client.closing());
     return client.client();
   }

@@ -1,6 +1,7 @@
 package dev.slipway.junit5;
 
 import dev.slipway.core.target.Deployment;
+import dev.slipway.testkit.service.ClusterService;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -27,6 +28,8 @@ record InjectionPoint(Class<?> raw, Type type, AnnotatedElement element) {
    */
   private static final Set<String> CLIENTS =
       Set.of(
+          "dev.slipway.testkit.TestClient",
+          "dev.slipway.testkit.TestTopic",
           "org.apache.kafka.clients.admin.Admin",
           "org.apache.kafka.clients.admin.AdminClient",
           "org.apache.kafka.clients.admin.KafkaAdminClient",
@@ -59,8 +62,8 @@ record InjectionPoint(Class<?> raw, Type type, AnnotatedElement element) {
     return new InjectionPoint(context.getParameter().getType(), type, context.getParameter());
   }
 
-  /** Checks whether a field has an annotation that marks it for injection. */
-  static boolean isAnnotated(Field field) {
+  /** Checks whether a field or parameter has an annotation that marks it for injection. */
+  static boolean isAnnotated(AnnotatedElement field) {
     return ANNOTATIONS.stream().anyMatch(mark -> AnnotationSupport.isAnnotated(field, mark));
   }
 
@@ -69,7 +72,10 @@ record InjectionPoint(Class<?> raw, Type type, AnnotatedElement element) {
     boolean known =
         isAddress()
             ? find(Bootstrap.class).isPresent() || find(ZooKeeperConnect.class).isPresent()
-            : raw == Topic.class || Deployment.class.isAssignableFrom(raw) || isClient();
+            : raw == Topic.class
+                || isServer()
+                || Deployment.class.isAssignableFrom(raw)
+                || isClient();
     // A value with @As is refused when it is injected, unless it is a client.
     return (known || user().isPresent())
         && find(FromCluster.class)
@@ -77,6 +83,14 @@ record InjectionPoint(Class<?> raw, Type type, AnnotatedElement element) {
             .filter(name -> !name.isEmpty())
             .map(cluster::equals)
             .orElse(true);
+  }
+
+  boolean isServer() {
+    return ClusterService.Server.class.isAssignableFrom(raw);
+  }
+
+  boolean isTestTopic() {
+    return raw.getName().equals("dev.slipway.testkit.TestTopic");
   }
 
   boolean isClient() {
@@ -87,7 +101,7 @@ record InjectionPoint(Class<?> raw, Type type, AnnotatedElement element) {
    * Checks whether the value is closed after its test or class. This applies to clients and topics.
    */
   boolean isClosed() {
-    return !isAddress() && !Deployment.class.isAssignableFrom(raw);
+    return !isAddress() && !isServer() && !Deployment.class.isAssignableFrom(raw);
   }
 
   /**

@@ -10,5 +10,10 @@ public enum Sharing {
    * All tests of a launcher session, such as all tests of a Maven module, share clusters with equal
    * specification and target. Before JUnit 5.13, the scope is one test execution.
    */
-  SESSION
+  SESSION,
+  /**
+   * All tests of a JVM share clusters with equal specification and target, also with {@link
+   * dev.slipway.testkit.SharedClusters}. Configuration parameters of JUnit don't select the target.
+   */
+  JVM
 }

@@ -2,6 +2,7 @@ package dev.slipway.junit5;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.testkit.service.ClusterService;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -33,7 +34,7 @@ public @interface SlipwayCluster {
 
   /**
    * The number of ZooKeeper servers. With 0 the brokers manage the metadata themselves in KRaft
-   * mode. If unspecified, 1.
+   * mode. If unspecified, 1, and none from Kafka 4 on.
    */
   int zookeeper() default 1;
 
@@ -42,16 +43,15 @@ public @interface SlipwayCluster {
 
   /**
    * The version of Kafka. An embedded cluster runs this version if its server artifact is on the
-   * class path. Kafka 4 requires {@code zookeeper = 0}. If unspecified, {@value
-   * KafkaSpec#DEFAULT_VERSION}.
+   * class path. If unspecified, {@value KafkaSpec#DEFAULT_VERSION}.
    */
   String kafkaVersion() default KafkaSpec.DEFAULT_VERSION;
 
-  /**
-   * The names of topics that exist when the cluster is ready, with one partition each. If
-   * unspecified, none.
-   */
+  /** The names of topics that exist when the cluster is ready. If unspecified, none. */
   String[] topics() default {};
+
+  /** The number of partitions of each of the {@link #topics()}. If unspecified, 1. */
+  int partitions() default 1;
 
   /** Broker settings, each as {@code key=value}. If unspecified, none. */
   String[] brokerSettings() default {};
@@ -85,4 +85,16 @@ public @interface SlipwayCluster {
    * setting {@code slipway.page} applies, and by default there is none.
    */
   boolean page() default false;
+
+  /**
+   * Lets tests cut and delay the connections of clients, see {@link
+   * ClusterExtension#networkFaults()}. If unspecified, clients connect directly.
+   */
+  boolean networkFaults() default false;
+
+  /**
+   * The servers that run beside the cluster, such as {@code KafkaConnect.class} or {@code
+   * SchemaRegistry.class}. If unspecified, none.
+   */
+  Class<? extends ClusterService.Server>[] services() default {};
 }

@@ -26,9 +26,10 @@ public @interface WithSerde {
   /**
    * The serde class, which needs a constructor without parameters. The serde is configured with the
    * client's settings if {@link ClientSettings} contains a key that is not a Kafka client setting,
-   * such as the address of a schema registry.
+   * such as the address of a schema registry, or if one runs beside the cluster.
    */
-  Class<? extends Serde<?>> by();
+  @SuppressWarnings("rawtypes") // The class literal of a generic serde has a raw type.
+  Class<? extends Serde> by();
 
   /** The container annotation for several {@link WithSerde}. */
   @Target({ElementType.TYPE, ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -451,8 +451,7 @@ class InjectionTest {
         .hasSize(3)
         .allSatisfy(
             failure ->
-                assertThat(failure)
-                    .hasMessageContaining("(expected: on a Producer, a Consumer or an Admin)"));
+                assertThat(failure).hasMessageContaining("(expected: on a client or a topic)"));
   }
 
   @SlipwayCluster

@@ -2,7 +2,6 @@ package dev.slipway.page;
 
 import dev.slipway.core.target.Deployment;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +15,7 @@ final class ClusterPoller implements AutoCloseable {
   private final StatusView status;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  ClusterPoller(Deployment deployment, StatusView status, EventStream events) {
+  ClusterPoller(Deployment deployment, RecordText texts, StatusView status, EventStream events) {
     this.events = events;
     this.status = status;
     PageClients clients = new PageClients(deployment);
@@ -25,7 +24,7 @@ final class ClusterPoller implements AutoCloseable {
     poll("listeners", Duration.ofSeconds(10), status::listeners, clients::closeAdmin);
     poll("topics", Duration.ofMillis(500), topics::read, () -> {});
     poll("groups", Duration.ofSeconds(1), new GroupsView(clients, topics)::read, () -> {});
-    RecordsView records = new RecordsView(clients, topics);
+    RecordsView records = new RecordsView(clients, topics, texts);
     poll("records", Duration.ofMillis(100), records::read, records::close);
   }
 
@@ -55,9 +54,7 @@ final class ClusterPoller implements AutoCloseable {
     } catch (Exception e) {
       if (closed.getCount() > 0) {
         events.publishError(
-            name,
-            status.masked(
-                "not up to date: " + Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+            name, status.masked(PageClients.reason(e)), PageClients.isUnavailable(e));
       }
     }
   }

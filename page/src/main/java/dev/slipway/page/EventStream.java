@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.sun.net.httpserver.HttpExchange;
 import dev.slipway.core.probe.TimeLimit;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
@@ -36,9 +37,13 @@ final class EventStream {
     notifyAll();
   }
 
-  /** Publishes the reason why a value can't be read. Browsers keep the former one. */
-  synchronized void publishError(String name, String reason) {
-    latest.put(name, Map.of("name", name, "error", reason));
+  /**
+   * Publishes the reason why a value can't be read. Browsers keep the former one.
+   *
+   * @param isTemporary whether this only follows from a broker that is down
+   */
+  synchronized void publishError(String name, String reason, boolean isTemporary) {
+    latest.put(name, Map.of("name", name, isTemporary ? "stale" : "error", reason));
     notifyAll();
   }
 
@@ -80,6 +85,15 @@ final class EventStream {
     sent.clear();
     sent.addAll(latest.values());
     return others;
+  }
+
+  /** Responds with a value as JSON. */
+  void respond(HttpExchange exchange, Object value) throws IOException {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    try (JsonGenerator generator = json.createGenerator(body)) {
+      write(value, generator);
+    }
+    LoopbackServer.respond(exchange, "application/json", body.toByteArray());
   }
 
   /** Writes a value without an ObjectMapper, whose initialization would delay the test. */

@@ -41,19 +41,42 @@ record GroupsView(PageClients clients, TopicsView topics) {
                     "lag",
                     PageClients.ifAvailable(offsets.get(i))
                         .map(this::lag)
-                        .orElse(List.of("no coordinator"))))
+                        .orElse(List.of(Map.of("text", "no coordinator")))))
         .toList();
   }
 
-  private List<String> lag(Map<TopicPartition, OffsetAndMetadata> committed) {
-    Map<String, Long> lag = new TreeMap<>();
+  /** Returns the lag of each topic, with that of its partitions. */
+  private List<Map<String, Object>> lag(Map<TopicPartition, OffsetAndMetadata> committed) {
+    Map<TopicPartition, Long> ends = topics.offsets().ends();
+    Map<String, Map<Integer, List<Long>>> lag = new TreeMap<>();
     committed.forEach(
         (partition, offset) -> {
-          Long end = topics.ends().get(partition);
+          Long end = ends.get(partition);
           if (end != null && offset != null) {
-            lag.merge(partition.topic(), Math.max(0, end - offset.offset()), Long::sum);
+            lag.computeIfAbsent(partition.topic(), first -> new TreeMap<>())
+                .put(
+                    partition.partition(),
+                    List.of(
+                        (long) partition.partition(),
+                        offset.offset(),
+                        end,
+                        Math.max(0, end - offset.offset())));
           }
         });
-    return lag.entrySet().stream().map(topic -> topic.getKey() + ": " + topic.getValue()).toList();
+    return lag.entrySet().stream()
+        .map(
+            topic ->
+                Map.<String, Object>of(
+                    "text",
+                    topic.getKey()
+                        + ": "
+                        + topic.getValue().values().stream()
+                            .mapToLong(partition -> partition.get(3))
+                            .sum(),
+                    "topic",
+                    topic.getKey(),
+                    "partitions",
+                    List.copyOf(topic.getValue().values())))
+        .toList();
   }
 }

@@ -1,16 +1,24 @@
 package dev.slipway.page;
 
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.verify.KafkaClients;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the Kafka clients of a page when they are first needed. */
@@ -36,8 +44,9 @@ final class PageClients {
   }
 
   /** Returns a consumer that joins no group and creates no topic. */
-  Consumer<byte[], byte[]> newConsumer() {
+  Consumer<byte[], byte[]> newConsumer(boolean onlyCommitted) {
     Map<String, Object> settings = settings();
+    settings.put("isolation.level", onlyCommitted ? "read_committed" : "read_uncommitted");
     settings.putAll(
         Map.of(
             "allow.auto.create.topics",
@@ -49,11 +58,46 @@ final class PageClients {
             "max.partition.fetch.bytes",
             1 << 16,
             "fetch.max.wait.ms",
-            250));
+            100));
     return KafkaClients.making(
         () ->
             new KafkaConsumer<>(
                 settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+  }
+
+  boolean hasQuorum() {
+    return deployment.plan().usesKraft(NodeRole.BROKER);
+  }
+
+  Producer<String, String> newProducer() {
+    Map<String, Object> settings = settings();
+    settings.putAll(
+        Map.of(
+            "linger.ms",
+            0,
+            "max.block.ms",
+            2 * REQUEST_MILLIS,
+            "delivery.timeout.ms",
+            4 * REQUEST_MILLIS));
+    return KafkaClients.making(
+        () -> new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer()));
+  }
+
+  /** Checks whether a request has failed only because brokers are down or busy. */
+  static boolean isUnavailable(Exception failure) {
+    return failure instanceof RetriableException
+        || failure.getCause() instanceof RetriableException;
+  }
+
+  /**
+   * Describes a failure. The messages of Kafka's clients about timeouts name only their own
+   * internals.
+   */
+  static String reason(Exception failure) {
+    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    return cause instanceof TimeoutException || cause instanceof DisconnectException
+        ? "A broker doesn't respond."
+        : String.valueOf(cause.getMessage());
   }
 
   private Map<String, Object> settings() {

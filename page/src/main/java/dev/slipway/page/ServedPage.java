@@ -22,11 +22,13 @@ final class ServedPage implements ClusterPage {
   private final StatusView status;
   private final EventStream events = new EventStream();
   private final Holds holds = new Holds(events);
+  private final RecordText texts;
   private final LoopbackServer server;
   private @Nullable ClusterPoller poller;
 
   ServedPage(Deployment deployment, Supplier<ClusterStatus> status) {
     this.deployment = deployment;
+    this.texts = new RecordText(deployment);
     this.status = new StatusView(deployment, status);
     this.server = new LoopbackServer(this::get, this::post, this.status::masked);
   }
@@ -44,6 +46,16 @@ final class ServedPage implements ClusterPage {
       } finally {
         updatePoller();
       }
+    } else if (path.equals("records")) {
+      events.respond(
+          exchange,
+          new TopicRequests(deployment, texts)
+              .records(TopicRequests.fields(exchange.getRequestURI().getRawQuery())));
+    } else if (path.equals("topic")) {
+      events.respond(
+          exchange,
+          new TopicRequests(deployment, texts)
+              .details(TopicRequests.fields(exchange.getRequestURI().getRawQuery())));
     } else if (path.startsWith("log/")) {
       LoopbackServer.respond(
           exchange,
@@ -57,6 +69,12 @@ final class ServedPage implements ClusterPage {
   private void post(String path, HttpExchange exchange) throws IOException {
     switch (path) {
       case "verify" -> status.verify();
+      case "send" -> {
+        if (!status.allowsChanges()) {
+          throw new NoSuchElementException("Records can be sent only to the clusters of tests.");
+        }
+        new TopicRequests(deployment, texts).send(exchange.getRequestBody());
+      }
       case "continue" -> holds.release();
       default -> status.act(path.replaceFirst("/.*", ""), path.substring(path.indexOf('/') + 1));
     }
@@ -71,7 +89,7 @@ final class ServedPage implements ClusterPage {
         poller = null;
       }
     } else if (poller == null) {
-      poller = new ClusterPoller(deployment, status, events);
+      poller = new ClusterPoller(deployment, texts, status, events);
     }
   }
 

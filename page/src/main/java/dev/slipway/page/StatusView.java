@@ -3,6 +3,7 @@ package dev.slipway.page;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.target.ClusterNode;
@@ -34,6 +35,7 @@ final class StatusView {
   private volatile @Nullable ClusterStatus last;
   private volatile Optional<VerificationReport> ownVerification = Optional.empty();
   private volatile boolean faults;
+  private @Nullable SeenVerification seen;
 
   StatusView(Deployment deployment, Supplier<ClusterStatus> source) {
     this.deployment = deployment;
@@ -42,6 +44,10 @@ final class StatusView {
 
   void enableFaults() {
     faults = true;
+  }
+
+  boolean allowsChanges() {
+    return faults;
   }
 
   Map<String, Object> read() {
@@ -72,7 +78,9 @@ final class StatusView {
     status
         .verification()
         .or(() -> ownVerification)
-        .ifPresent(report -> view.put("verification", verification(report)));
+        .ifPresent(report -> view.put("verification", verification(report, status)));
+    view.put("writable", faults);
+    view.put("voters", plan.voters().stream().map(VoterPlan::id).toList());
     view.put(
         "outdated",
         plan.brokers().size() != deployment.plan().brokers().size()
@@ -97,7 +105,21 @@ final class StatusView {
         List.copyOf(actions(status).keySet()));
   }
 
-  private Map<String, Object> verification(VerificationReport report) {
+  /**
+   * Describes a verification, with the time at which it was first seen, and whether a node has
+   * changed since.
+   */
+  private synchronized Map<String, Object> verification(
+      VerificationReport report, ClusterStatus status) {
+    List<ClusterNode.State> states = status.nodes().stream().map(NodeStatus::state).toList();
+    if (seen == null || !seen.report().equals(report)) {
+      seen = new SeenVerification(report, System.currentTimeMillis(), states, false);
+    }
+    if (!seen.states().equals(states)) {
+      seen = new SeenVerification(report, seen.time(), states, true);
+    }
+    SeenVerification known = seen;
+
     Map<String, Boolean> listeners = new TreeMap<>();
     report.results().stream()
         .filter(result -> result.probe().equals("round trip"))
@@ -108,7 +130,16 @@ final class StatusView {
                     result.passed(),
                     Boolean::logicalAnd));
     return Map.of(
-        "passed", report.passed(), "text", masked(report.toString()), "listeners", listeners);
+        "passed",
+        report.passed(),
+        "text",
+        masked(report.toString()),
+        "listeners",
+        listeners,
+        "time",
+        known.time(),
+        "outdated",
+        known.isOutdated());
   }
 
   List<Map<String, String>> listeners() {
@@ -213,4 +244,7 @@ final class StatusView {
         .findFirst()
         .orElseThrow(() -> new NoSuchElementException("no such node"));
   }
+
+  private record SeenVerification(
+      VerificationReport report, long time, List<ClusterNode.State> states, boolean isOutdated) {}
 }

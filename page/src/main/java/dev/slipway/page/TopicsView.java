@@ -9,33 +9,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the brokers, and the topics with their partitions. */
 final class TopicsView {
+  /** The number of topics in the table. */
   private static final int MOST_TOPICS = 200;
 
+  /** The number of topics whose offsets are read, for records and lag. */
+  private static final int MOST_READ_TOPICS = 2_000;
+
   private final PageClients clients;
-  private volatile Map<TopicPartition, Long> ends = Map.of();
+  private volatile Offsets offsets = new Offsets(Map.of(), Map.of());
 
   TopicsView(PageClients clients) {
     this.clients = clients;
   }
 
   /** Returns the last known end offsets. */
-  Map<TopicPartition, Long> ends() {
-    return ends;
+  Offsets offsets() {
+    return offsets;
   }
 
   static boolean isInternal(String topic) {
@@ -52,7 +59,7 @@ final class TopicsView {
                 Comparator.comparing(TopicsView::isInternal)
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
-    List<String> shown = names.stream().limit(MOST_TOPICS).toList();
+    List<String> shown = names.stream().limit(MOST_READ_TOPICS).toList();
     List<TopicDescription> topics = new ArrayList<>();
     for (KafkaFuture<TopicDescription> topic :
         shown.stream().map(admin.describeTopics(shown).topicNameValues()::get).toList()) {
@@ -71,9 +78,14 @@ final class TopicsView {
         "controller",
         id(cluster.controller().get()),
         "omitted",
-        names.size() - shown.size(),
+        Math.max(0, names.size() - MOST_TOPICS),
+        "names",
+        names,
+        "leader",
+        quorumLeader(admin),
         "topics",
         topics.stream()
+            .limit(MOST_TOPICS)
             .map(
                 topic ->
                     Map.of(
@@ -88,24 +100,31 @@ final class TopicsView {
 
   private void readEnds(List<TopicDescription> topics) {
     Map<TopicPartition, Long> next = new HashMap<>();
+    Offsets before = offsets;
     Map<TopicPartition, OffsetSpec> withLeader = new HashMap<>();
     for (TopicDescription topic : topics) {
       for (TopicPartitionInfo info : topic.partitions()) {
         TopicPartition partition = new TopicPartition(topic.name(), info.partition());
-        Optional.ofNullable(ends.get(partition)).ifPresent(former -> next.put(partition, former));
+        Optional.ofNullable(before.ends().get(partition))
+            .filter(former -> topic.topicId().equals(before.ids().get(topic.name())))
+            .ifPresent(former -> next.put(partition, former));
         if (id(info.leader()) >= 0) {
           withLeader.put(partition, OffsetSpec.latest());
         }
       }
     }
-    ListOffsetsResult offsets = clients.admin().listOffsets(withLeader);
+    ListOffsetsResult ends = clients.admin().listOffsets(withLeader);
     withLeader
         .keySet()
         .forEach(
             partition ->
-                PageClients.ifAvailable(offsets.partitionResult(partition))
+                PageClients.ifAvailable(ends.partitionResult(partition))
                     .ifPresent(end -> next.put(partition, end.offset())));
-    ends = next;
+    offsets =
+        new Offsets(
+            next,
+            topics.stream()
+                .collect(Collectors.toMap(TopicDescription::name, TopicDescription::topicId)));
   }
 
   private Map<String, Object> partition(String topic, TopicPartitionInfo info) {
@@ -119,7 +138,23 @@ final class TopicsView {
         "inSync",
         ids(info.isr()),
         "end",
-        ends.getOrDefault(new TopicPartition(topic, info.partition()), -1L));
+        offsets.ends().getOrDefault(new TopicPartition(topic, info.partition()), -1L));
+  }
+
+  /**
+   * Returns the id of the active KRaft controller; -1 if there is none, or the client is too old to
+   * read it.
+   */
+  private int quorumLeader(Admin admin) {
+    try {
+      return clients.hasQuorum()
+          ? PageClients.ifAvailable(admin.describeMetadataQuorum().quorumInfo())
+              .map(QuorumInfo::leaderId)
+              .orElse(-1)
+          : -1;
+    } catch (LinkageError beforeThreeThree) {
+      return -1;
+    }
   }
 
   private static int id(@Nullable Node node) {
@@ -129,4 +164,7 @@ final class TopicsView {
   private static List<Integer> ids(Collection<Node> nodes) {
     return nodes.stream().map(Node::id).sorted().toList();
   }
+
+  /** The end offsets of partitions, and the ids of their topics. */
+  record Offsets(Map<TopicPartition, Long> ends, Map<String, Uuid> ids) {}
 }

@@ -243,6 +243,22 @@ public interface Deployment extends AutoCloseable {
   }
 
   /**
+   * Returns the connections of clients to a broker, so that a test can cut or delay them.
+   *
+   * @param broker the {@code broker.id} of the broker; 0 for the first
+   * @throws IllegalArgumentException if there is no such broker
+   * @throws IllegalStateException unless this is an embedded cluster with {@code networkFaults}
+   */
+  default BrokerNetwork network(int broker) {
+    throw new IllegalStateException(
+        "network of broker "
+            + broker
+            + ": cluster "
+            + plan().name()
+            + " has no proxies (expected: an embedded cluster with network faults)\n  fix: use networkFaults() of EmbeddedTarget or ClusterExtension, or @SlipwayCluster(networkFaults = true)");
+  }
+
+  /**
    * Returns the brokers of a rack, so that a test can stop a whole zone.
    *
    * @param rack their {@code broker.rack}, such as {@code zone-1}

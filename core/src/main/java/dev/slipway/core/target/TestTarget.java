@@ -18,8 +18,15 @@ public interface TestTarget extends AutoCloseable {
    *     and paused separately
    * @param reused whether to reuse the cluster of an earlier run if there is one, and to keep it
    *     for the next run. {@link Deployment#isReused()} returns whether the target does so.
+   * @param networkFaults whether the test calls {@link Deployment#network(int)}
    */
-  record Request(ClusterSpec spec, boolean oneProcessPerNode, boolean reused) {}
+  record Request(
+      ClusterSpec spec, boolean oneProcessPerNode, boolean reused, boolean networkFaults) {
+    /** Creates a request without network faults. */
+    public Request(ClusterSpec spec, boolean oneProcessPerNode, boolean reused) {
+      this(spec, oneProcessPerNode, reused, false);
+    }
+  }
 
   /**
    * Launches a cluster and waits until it works. Several clusters with the same name may run at the

@@ -1,42 +1,21 @@
 package com.example.greetings;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.example.greetings.GreetingsApplication.Greetings;
-import dev.slipway.junit5.ClusterExtension;
-import org.apache.kafka.clients.admin.Admin;
+import dev.slipway.spring.SlipwayKafka;
+import dev.slipway.testkit.TestClient;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
-@SpringBootTest(properties = "spring.kafka.consumer.auto-offset-reset=earliest")
+@SpringBootTest
+@SlipwayKafka(topics = "greetings")
 class GreetingsTest {
-  @RegisterExtension
-  static ClusterExtension kafka = ClusterExtension.of(GreetingsCluster.specification());
-
-  @DynamicPropertySource
-  static void kafka(DynamicPropertyRegistry registry) {
-    registry.add("spring.kafka.bootstrap-servers", kafka::bootstrapServers);
-  }
-
   @Autowired private Greetings greetings;
 
   @Test
-  void receivesSentGreeting() throws Exception {
+  void sendsGreeting(TestClient kafka) {
     greetings.greet("world");
 
-    long end = System.nanoTime() + 180_000_000_000L;
-    while (!greetings.received().contains("hello world") && System.nanoTime() < end) {
-      Thread.sleep(10);
-    }
-    assertThat(greetings.received()).contains("hello world");
-  }
-
-  @Test
-  void hasThreeBrokers(Admin admin) throws Exception {
-    assertThat(admin.describeCluster().nodes().get()).hasSize(3);
+    kafka.topic("greetings").await(record -> record.value().equals("hello world"));
   }
 }

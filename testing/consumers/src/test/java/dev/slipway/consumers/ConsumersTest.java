@@ -23,8 +23,8 @@ class ConsumersTest {
   @ValueSource(
       strings = {
         "spring-boot-4.0",
-        "backup",
-        "clients-3.1",
+        "avro",
+        "connect",
         "clients-4.4",
         "embedded",
         "kubernetes",
@@ -55,6 +55,9 @@ class ConsumersTest {
         "junit-6.1",
         "forwarder-4.4",
         "spring-boot-3.5",
+        "quarkus",
+        "backup",
+        "clients-3.1",
         "clients-3.0",
         "clients-3.9",
         "manifests",

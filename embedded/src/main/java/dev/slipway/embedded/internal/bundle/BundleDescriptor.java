@@ -87,7 +87,7 @@ record BundleDescriptor(
         .orElseGet(() -> Collections.max(there, order));
   }
 
-  private static BundleDescriptor read(URL url, ClassLoader loader) throws IOException {
+  static BundleDescriptor read(URL url, ClassLoader loader) throws IOException {
     Properties properties = properties(url);
     String index = required(properties, "index", url);
     try (InputStream in = loader.getResourceAsStream(index)) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +75,31 @@ public record ServerBundle(
 
   static ServerBundle unpack(
       ClassLoader loader, String version, Optional<Path> cache, UserTempFolder fallback) {
-    BundleDescriptor bundle = described(loader, version);
+    return unpack(loader, described(loader, version), cache, fallback);
+  }
+
+  /** Unpacks the jars of a server beside a cluster, whose descriptor has the name of this class. */
+  public static ServerBundle unpackBeside(Class<?> owner) {
+    try {
+      return unpack(
+          owner.getClassLoader(),
+          BundleDescriptor.read(
+              Optional.ofNullable(
+                      owner.getResource(
+                          "/META-INF/slipway/" + owner.getSimpleName() + ".properties"))
+                  .orElseThrow(
+                      () -> new IOException("its server artifact is not on the class path")),
+              owner.getClassLoader()),
+          defaultCache(),
+          UserTempFolder.ofThisUser());
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "the artifact of " + owner.getName() + " cannot be read: " + IoErrorMessage.of(e), e);
+    }
+  }
+
+  private static ServerBundle unpack(
+      ClassLoader loader, BundleDescriptor bundle, Optional<Path> cache, UserTempFolder fallback) {
     IOException refused = null;
     if (cache.isPresent()) {
       try {
@@ -118,6 +143,18 @@ public record ServerBundle(
    */
   public UserTempFolder tempFolderBeside() {
     return UserTempFolder.ofThisUserIn(classList.resolveSibling(""));
+  }
+
+  /**
+   * Returns the bundle with further jars at the end of its class path, where a class-data archive
+   * accepts them.
+   */
+  public ServerBundle with(List<Path> plugins) {
+    return new ServerBundle(
+        versions,
+        mainClass,
+        Stream.concat(classPath.stream(), plugins.stream()).toList(),
+        classList);
   }
 
   private static ServerBundle of(BundleDescriptor bundle, Path folder) {

@@ -2,18 +2,22 @@ package dev.slipway.junit5.internal.sharing;
 
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.target.BrokerNetwork;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.testkit.internal.ClusterServers;
 import dev.slipway.verify.KafkaClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -44,6 +48,7 @@ public final class SharedCluster
   private @Nullable Object run;
   private volatile boolean kept;
   private volatile boolean closed;
+  private volatile boolean outlivesSession;
 
   /**
    * Creates an entry for a cluster without starting it.
@@ -152,6 +157,11 @@ public final class SharedCluster
     return closed;
   }
 
+  /** Leaves the cluster running when its store is closed, unless it is damaged or kept. */
+  public void outliveSession() {
+    outlivesSession = true;
+  }
+
   /** Keeps the cluster's files when the cluster ends. */
   public void keep() {
     kept = true;
@@ -162,26 +172,45 @@ public final class SharedCluster
     return deployment != null && failure == null && !closed;
   }
 
-  /** Checks whether a node is not running. */
+  /** Checks whether a node is not running, or its network has a fault. */
   public boolean isDamaged() {
     return !damaged().isEmpty();
   }
 
-  /** Returns a message with the nodes that are not running. */
+  /** Returns a message with the nodes that are damaged. */
   public String damage() {
-    return name + ": " + damaged().stream().map(node -> node.name() + " " + node.state()).toList();
+    return name + ": " + damaged();
   }
 
-  private List<? extends ClusterNode> damaged() {
+  private List<String> damaged() {
     return deployment().nodes().stream()
-        .filter(node -> node.state() != ClusterNode.State.RUNNING)
+        .flatMap(
+            node ->
+                Stream.concat(
+                    Stream.of(node.name() + " " + node.state())
+                        .filter(text -> node.state() != ClusterNode.State.RUNNING),
+                    network(node)
+                        .filter(BrokerNetwork::hasFault)
+                        .map(network -> node.name() + " has a network fault")
+                        .stream()))
         .toList();
+  }
+
+  private Optional<BrokerNetwork> network(ClusterNode node) {
+    try {
+      return node.role() == NodeRole.BROKER
+          ? Optional.of(deployment().network(node.id()))
+          : Optional.empty();
+    } catch (IllegalStateException noProxies) {
+      return Optional.empty();
+    }
   }
 
   /** Resumes and starts all nodes, and waits until the cluster passes its verification. */
   public void repair() {
     Deployment broken = deployment();
     try {
+      broken.nodes().forEach(node -> network(node).ifPresent(BrokerNetwork::restore));
       broken.nodes().stream()
           .filter(node -> node.state() == ClusterNode.State.PAUSED)
           .forEach(ClusterNode::resume);
@@ -238,11 +267,12 @@ public final class SharedCluster
     closed = true;
     closeClients();
     Deployment left = deployment;
-    if (left == null) {
+    if (left == null || (outlivesSession && !kept && failure == null)) {
       return;
     }
     if (kept) {
       end(left);
+      ended.run();
     } else if (left.endsWithProcess() && !linger.isZero()) {
       // A reused cluster is reset when it is closed. Later sessions find it as a reused cluster.
       boolean forOthers = failure == null && !left.isReused();
@@ -267,6 +297,7 @@ public final class SharedCluster
   }
 
   private void end(Deployment left) {
+    ClusterServers.close(left);
     if (kept) {
       LOG.log(
           System.Logger.Level.WARNING, "{0}: a test failed; kept {1}", name, left.closeAndKeep());

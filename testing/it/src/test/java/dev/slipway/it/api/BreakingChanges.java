@@ -128,6 +128,8 @@ final class BreakingChanges {
     return Stream.of(
         member,
         member + " default",
+        // An element of an annotation that accepts the raw type accepts more classes.
+        member.replaceFirst("(Class<\\? extends [\\w.]+)<\\?>>", "$1>"),
         member.replaceFirst("\\babstract ", "default "),
         member.replaceFirst("\\b(abstract|final) ", ""));
   }
@@ -140,6 +142,9 @@ final class BreakingChanges {
     return withInherited(name, present).stream()
         .filter(member -> member.contains("abstract ") && !member.endsWith(" default"))
         .filter(member -> !known.contains(member))
+        .filter(
+            member ->
+                !known.contains(member.replaceFirst("(Class<\\? extends [\\w.]+)>", "$1<?>>")))
         .map(member -> "implementations lack " + member);
   }
 

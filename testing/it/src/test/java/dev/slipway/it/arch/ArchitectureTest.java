@@ -131,6 +131,8 @@ class ArchitectureTest {
     assertThat(CLASSES)
         .filteredOn(
             type -> type.isAnnotatedWith(API.class) && !InternalApi.isInInternalPackage(type))
+        // It extends a package-private class, so it can't be in an internal package.
+        .filteredOn(type -> !type.getSimpleName().equals("DerivedClusterExtension"))
         .hasSizeGreaterThan(60)
         .allMatch(type -> released.indexOf("\n" + type.getName() + ":") >= 0);
   }

@@ -57,7 +57,11 @@ final class Rules {
               Map.entry("monitoring", List.of("core", "kubernetes")),
               Map.entry("k3s", List.of("core", "kubernetes")),
               Map.entry("strimzi", List.of("core", "exposure", "kubernetes", "verify")),
-              Map.entry("junit5", List.of("core", "dsl", "verify"))));
+              Map.entry("connect", List.of("core", "embedded", "testkit")),
+              Map.entry("registry", List.of("core", "embedded", "testkit")),
+              Map.entry("testkit", List.of("core", "dsl", "verify")),
+              Map.entry("spring", List.of("core", "junit5", "testkit")),
+              Map.entry("junit5", List.of("core", "dsl", "testkit", "verify"))));
 
   private static final DescribedPredicate<JavaClass> PURE =
       resideInAnyPackage(
@@ -127,7 +131,11 @@ final class Rules {
           BASE + "embedded.internal.folder.ClusterDirectory.IN_USE_HERE",
           BASE + "embedded.internal.reuse.ReusedClusterRegistry.LAUNCHING_HERE",
           BASE + "embedded.internal.process.ClassDataArchive.BEGUN_HERE",
-          BASE + "junit5.internal.sharing.DelayedShutdown.OF_FORMER_SESSIONS");
+          BASE + "embedded.internal.process.IdleJvms.IDLE",
+          BASE + "junit5.internal.sharing.DelayedShutdown.OF_FORMER_SESSIONS",
+          BASE + "testkit.internal.JvmClusters.CLUSTERS",
+          BASE + "testkit.internal.JvmClusters.TARGETS",
+          BASE + "testkit.internal.ClusterServers.SERVERS");
 
   private Rules() {}
 
@@ -312,7 +320,7 @@ final class Rules {
   static final ArchRule ONLY_JUNIT5_MODULE_USES_JUNIT =
       noClasses()
           .that()
-          .resideOutsideOfPackage(BASE + "junit5..")
+          .resideOutsideOfPackages(BASE + "junit5..", BASE + "spring..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.junit..", "org.opentest4j..")

@@ -86,6 +86,7 @@ class SuitesTest {
               LauncherDiscoveryRequestBuilder.request()
                   .selectors(selectClass(Suite.class))
                   .configurationParameter("slipway.linger", "PT0S")
+                  .configurationParameter("slipway.warm-start", "false")
                   .build(),
               summary);
     }

@@ -8,6 +8,7 @@ import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.As;
 import dev.slipway.junit5.ClusterExtension;
 import dev.slipway.junit5.Sharing;
+import dev.slipway.testkit.TestTopic;
 import java.util.List;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -46,5 +47,15 @@ class UserInjectionTest {
     ledger.subscribe(List.of("payments"));
     assertThat(ledger.groupMetadata().groupId()).startsWith("ledger-");
     assertThat(ledger.poll(Until.LIMIT).iterator().next().value()).isEqualTo("tea");
+  }
+
+  @Test
+  void givesTopicToLimitedUser(
+      @As("checkout") TestTopic<String, String> own, @As("ledger") Producer<String, String> other) {
+    own.send("tea");
+
+    assertThat(own.awaitValues(1)).containsExactly("tea");
+    assertThatThrownBy(() -> other.send(new ProducerRecord<>(own.name(), "milk")).get())
+        .hasCauseInstanceOf(AuthorizationException.class);
   }
 }

@@ -87,6 +87,8 @@ class PageTest {
       browser.await("nodes", "stopped: killed");
       browser.await("topics", "under-replicated: orders-0, orders-1, orders-2");
       browser.await("groups", "orders: 2");
+      browser.await("verification", "Nodes have changed since.");
+      assertThat(browser.text("alerts")).isEmpty();
       assertThat(browser.evaluate("document.activeElement.ariaLabel"))
           .isEqualTo("kill shop-broker-1");
       Path screenshot = browser.screenshot("killed-broker");
@@ -154,7 +156,7 @@ class PageTest {
               "PRIVATE KEY",
               Files.readString(kafka.folder().resolve("tls/slipway.password")));
       browser.type("#filter", ".*");
-      browser.await("records", "No records.");
+      browser.await("records", "None of the latest records.");
     }
   }
 

@@ -134,8 +134,10 @@ public final class VersionChecks {
         version.specified,
         version.there + ", the version of this target",
         version.place.equals("kafka.version") && KafkaSpec.isSinceFour(version.specified)
-            ? "add the artifact dev.slipway:slipway-kafka-server-4.3 for 4.3.1, leave the version"
-                + " out, or deploy on Kubernetes"
+            ? KafkaSpec.isSinceFour(version.there)
+                ? "use the version " + version.there + ", or deploy on Kubernetes"
+                : "add the artifact dev.slipway:slipway-kafka-server-4.3 for 4.3.1, leave the version"
+                    + " out, or deploy on Kubernetes"
             : "leave the version out, or deploy on Kubernetes");
   }
 

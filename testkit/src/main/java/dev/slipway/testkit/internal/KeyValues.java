@@ -1,4 +1,4 @@
-package dev.slipway.junit5;
+package dev.slipway.testkit.internal;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
  * A parser for settings in annotations, written as {@code key=value} or {@code key: value} like in
  * a properties file.
  */
-final class KeyValues {
+public final class KeyValues {
   private static final Pattern SEPARATOR = Pattern.compile("[=:]");
   private static final Pattern AFTER_NAME = Pattern.compile("\\s.*", Pattern.DOTALL);
 
   private KeyValues() {}
 
-  static Map<String, String> of(String... lines) {
+  public static Map<String, String> of(String... lines) {
     Map<String, String> settings = new LinkedHashMap<>();
     for (String line : lines) {
       Matcher separator = SEPARATOR.matcher(line);

@@ -1,0 +1,9 @@
+/** What other modules contribute to the web page of a cluster. */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.page.*", "dev.slipway.testkit.*"})
+@NullMarked
+package dev.slipway.core.internal.page;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;

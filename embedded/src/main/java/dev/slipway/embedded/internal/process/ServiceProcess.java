@@ -1,0 +1,171 @@
+package dev.slipway.embedded.internal.process;
+
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.embedded.internal.bundle.ServerBundle;
+import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import dev.slipway.embedded.internal.folder.UserTempFolder;
+import dev.slipway.embedded.internal.port.PortReservations;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/**
+ * A child JVM with a server that has a REST API on the loopback address. It ends when it is closed,
+ * or with this JVM.
+ */
+public final class ServiceProcess implements AutoCloseable {
+  private static final Duration INTERVAL = Duration.ofMillis(25);
+  private static final Duration RESPONSE = Duration.ofMinutes(2);
+
+  private final String name;
+  private final PortReservations ports = PortReservations.open();
+  private final int port = ports.any();
+  private final ClusterDirectory folder;
+  private final ChildLaunch launch;
+  private final Process process;
+
+  /**
+   * Launches the JVM, which then waits for {@link #run}.
+   *
+   * @param owner the class beside which the descriptor of the server's jars is
+   * @param options returns the JVM options for the reserved port
+   */
+  public ServiceProcess(String name, Class<?> owner, IntFunction<List<String>> options) {
+    this.name = name;
+    ClusterDirectory created = null;
+    try {
+      ServerBundle bundle = ServerBundle.unpackBeside(owner);
+      created = ClusterDirectory.temporary(name);
+      created.letNativeLibrariesLoad(
+          List.of(UserTempFolder.ofThisUser(), bundle.tempFolderBeside()));
+      folder = created;
+      launch = new ChildLaunch(name, bundle, folder, "512m", options.apply(port), failure -> {});
+      process = launch.start();
+    } catch (IOException | RuntimeException e) {
+      ports.close();
+      if (created != null) {
+        created.close();
+      }
+      throw new NotReadyException(
+          name + ": its JVM could not be launched: " + e.getMessage(), List.of(), e);
+    }
+  }
+
+  /** Returns the address of the server, without a path. */
+  public String url() {
+    return "http://127.0.0.1:" + port;
+  }
+
+  public Path folder() {
+    return folder.path();
+  }
+
+  public Path log() {
+    return launch.hostLog();
+  }
+
+  /**
+   * Starts the server, and returns when a path responds with the status 200.
+   *
+   * @param command the main class and its arguments
+   * @throws NotReadyException if the server ends, or doesn't respond in time
+   */
+  public void run(List<String> command, String healthPath, Duration time) {
+    TimeLimit limit = TimeLimit.in(time);
+    try {
+      process
+          .getOutputStream()
+          .write(
+              (ProtocolLine.of(
+                          Stream.concat(Stream.of("run", "1"), command.stream())
+                              .toArray(String[]::new))
+                      + "\n")
+                  .getBytes(StandardCharsets.UTF_8));
+      process.getOutputStream().flush();
+    } catch (IOException e) {
+      throw failure("has ended");
+    }
+    while (!responds(healthPath, limit)) {
+      if (!process.isAlive()) {
+        throw failure("has ended with exit code " + process.exitValue());
+      }
+      if (!limit.sleep(INTERVAL)) {
+        throw failure("does not respond within " + time.toSeconds() + " s");
+      }
+    }
+  }
+
+  private boolean responds(String path, TimeLimit limit) {
+    try {
+      return request("GET", path, "", limit.left()).status() == HttpURLConnection.HTTP_OK;
+    } catch (IOException starting) {
+      return false;
+    }
+  }
+
+  /**
+   * Sends a request.
+   *
+   * @param json the body; empty for none
+   * @throws NotReadyException if there is no response
+   */
+  public Response request(String method, String path, String json) {
+    try {
+      return request(method, path, json, RESPONSE);
+    } catch (IOException e) {
+      throw failure("does not respond: " + e.getMessage());
+    }
+  }
+
+  private Response request(String method, String path, String json, Duration limit)
+      throws IOException {
+    HttpURLConnection connection =
+        (HttpURLConnection) URI.create(url() + path).toURL().openConnection(Proxy.NO_PROXY);
+    try {
+      connection.setRequestMethod(method);
+      connection.setReadTimeout(TimeLimit.millis(limit));
+      connection.setRequestProperty("Accept", "application/json");
+      if (!json.isEmpty()) {
+        connection.setDoOutput(true);
+        connection.setRequestProperty("Content-Type", "application/json");
+        connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+      }
+      int status = connection.getResponseCode();
+      InputStream body =
+          status < HttpURLConnection.HTTP_BAD_REQUEST
+              ? connection.getInputStream()
+              : connection.getErrorStream();
+      return new Response(
+          status, body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+    } finally {
+      connection.disconnect();
+    }
+  }
+
+  /** Returns an exception with the last lines of the log. */
+  public NotReadyException failure(String reason) {
+    return new NotReadyException(
+        name + " has failed",
+        List.of(
+            new NotReadyException.NodeFailure(name, reason, log().toString(), LogTail.of(log()))));
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+    folder.close();
+    ports.close();
+  }
+
+  /** The status and the body of a response. */
+  public record Response(int status, String body) {}
+}

@@ -1,0 +1,159 @@
+package dev.slipway.page;
+
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.target.Deployment;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/** Responds to the requests about one topic. Each has Kafka clients of its own. */
+record TopicRequests(Deployment deployment, RecordText texts) {
+  private static final int LARGEST_FORM = 1 << 20;
+
+  /** Returns the fields of a query or a form. */
+  static Map<String, String> fields(@Nullable String encoded) {
+    Map<String, String> fields = new HashMap<>();
+    for (String field : Objects.requireNonNullElse(encoded, "").split("&", -1)) {
+      int equals = field.indexOf('=');
+      if (equals > 0) {
+        fields.put(
+            field.substring(0, equals),
+            URLDecoder.decode(field.substring(equals + 1), StandardCharsets.UTF_8));
+      }
+    }
+    return fields;
+  }
+
+  Object records(Map<String, String> query) {
+    return withClients(
+        clients -> {
+          try (TopicSearch search =
+              new TopicSearch(
+                  clients, texts, topic(query), query.getOrDefault("text", "").strip())) {
+            return search.before(query.getOrDefault("before", ""));
+          }
+        });
+  }
+
+  /** Returns the settings that aren't Kafka's defaults, and the ACLs that apply to the topic. */
+  Object details(Map<String, String> query) {
+    ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, topic(query));
+    return withClients(
+        clients ->
+            Map.of(
+                "settings",
+                    clients.admin().describeConfigs(List.of(topic)).all().get().values().stream()
+                        .flatMap(config -> config.entries().stream())
+                        .filter(entry -> !entry.isDefault())
+                        .sorted(Comparator.comparing(ConfigEntry::name))
+                        .map(
+                            entry ->
+                                List.of(
+                                    entry.name(),
+                                    entry.isSensitive()
+                                        ? Secrets.MASK
+                                        : Secrets.masked(
+                                            entry.name(), String.valueOf(entry.value())),
+                                    entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                                        ? "topic"
+                                        : "brokers"))
+                        .toList(),
+                "acls",
+                    PageClients.ifAvailable(
+                            clients
+                                .admin()
+                                .describeAcls(
+                                    new AclBindingFilter(
+                                        new ResourcePatternFilter(
+                                            ResourceType.TOPIC, topic.name(), PatternType.MATCH),
+                                        AccessControlEntryFilter.ANY))
+                                .values())
+                        .orElse(List.of())
+                        .stream()
+                        .sorted(Comparator.comparing(AclBinding::toString))
+                        .map(TopicRequests::acl)
+                        .toList()));
+  }
+
+  private static List<String> acl(AclBinding acl) {
+    return List.of(
+        acl.entry().principal(),
+        acl.entry().permissionType().name().toLowerCase(Locale.ROOT)
+            + " "
+            + acl.entry().operation(),
+        acl.pattern().name() + (acl.pattern().patternType() == PatternType.PREFIXED ? "*" : ""),
+        acl.entry().host());
+  }
+
+  /** Sends the record of a form, and returns when it is acknowledged. An empty key is none. */
+  void send(InputStream body) throws IOException {
+    byte[] bytes = body.readNBytes(LARGEST_FORM + 1);
+    if (bytes.length > LARGEST_FORM) {
+      throw new IllegalArgumentException(
+          "The record is too large for this page, which sends at most 1 MiB.");
+    }
+    Map<String, String> form = fields(new String(bytes, StandardCharsets.UTF_8));
+    String topic = topic(form);
+    String key = form.getOrDefault("key", "");
+    if (TopicsView.isInternal(topic)) {
+      throw new IllegalArgumentException("Only Kafka writes to its internal topics.");
+    }
+    Object unused =
+        withClients(
+            clients -> {
+              try (Producer<String, String> producer = clients.newProducer()) {
+                return producer
+                    .send(
+                        new ProducerRecord<>(
+                            topic, key.isEmpty() ? null : key, form.getOrDefault("value", "")))
+                    .get();
+              }
+            });
+  }
+
+  private static String topic(Map<String, String> fields) {
+    return Optional.ofNullable(fields.get("topic"))
+        .filter(name -> name.matches("[\\w.-]{1,249}"))
+        .orElseThrow(() -> new NoSuchElementException("There is no such topic."));
+  }
+
+  private Object withClients(Request request) {
+    PageClients clients = new PageClients(deployment);
+    try {
+      return request.with(clients);
+    } catch (ExecutionException | KafkaException e) {
+      throw new IllegalStateException(PageClients.reason(e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("The page is closed.", e);
+    } finally {
+      clients.closeAdmin();
+    }
+  }
+
+  private interface Request {
+    Object with(PageClients clients) throws ExecutionException, InterruptedException;
+  }
+}
