@@ -187,7 +187,13 @@ final class ClusterLauncher {
       if (options.networkFaults()) {
         openProxies(plan, ports);
       }
-      phases.timed("launch", () -> launch(plan, nodes, files));
+      phases.timed(
+          "launch",
+          () -> {
+            WarmStart.staticSettings(plan, options)
+                .ifPresent(settings -> hosts.all().forEach(host -> host.startWarm(settings)));
+            launch(plan, nodes, files);
+          });
       if (options.reuse().isPresent()) {
         hosts.all().forEach(host -> limit.join(host.process().hold(chosen)));
       }
@@ -232,6 +238,9 @@ final class ClusterLauncher {
                   phases.timed(
                       "set users",
                       () -> security.ensureUsers(limit.left(), !folder.isTemporary())));
+      if (folder.isTemporary() && spec.migration().isEmpty()) {
+        hosts.all().forEach(host -> limit.join(host.process().prefetchProducerIds()));
+      }
       LOG.info("Started {}: {}", plan.name(), phases);
       return new LaunchResult(deployment, runtime, chosen);
     } catch (RuntimeException e) {

@@ -28,7 +28,8 @@ record EmbeddedOptions(
     boolean holdsBeforeFinalizing,
     boolean discardsDifferences,
     boolean networkFaults,
-    List<Path> plugins) {
+    List<Path> plugins,
+    boolean startsWarm) {
   private static final Duration READY_LIMIT = Duration.ofMinutes(2);
 
   EmbeddedOptions {
@@ -62,7 +63,8 @@ record EmbeddedOptions(
         false,
         false,
         false,
-        List.of());
+        List.of(),
+        true);
   }
 
   /** Returns a copy with the changes that are made to a draft. */
@@ -81,7 +83,8 @@ record EmbeddedOptions(
         draft.holdsBeforeFinalizing,
         draft.discardsDifferences,
         draft.networkFaults,
-        draft.plugins);
+        draft.plugins,
+        draft.startsWarm);
   }
 
   /** A mutable copy of the options. */
@@ -98,6 +101,7 @@ record EmbeddedOptions(
     boolean discardsDifferences;
     boolean networkFaults;
     List<Path> plugins;
+    boolean startsWarm;
 
     private Draft(EmbeddedOptions options) {
       this.processPerNode = options.processPerNode;
@@ -112,6 +116,7 @@ record EmbeddedOptions(
       this.discardsDifferences = options.discardsDifferences;
       this.networkFaults = options.networkFaults;
       this.plugins = options.plugins;
+      this.startsWarm = options.startsWarm;
     }
   }
 }

@@ -42,7 +42,11 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
         migration,
         metadata,
         EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
-            .with(draft -> draft.limit = limit.limit()));
+            .with(
+                draft -> {
+                  draft.limit = limit.limit();
+                  draft.startsWarm = false;
+                }));
   }
 
   static Rehearsal run(

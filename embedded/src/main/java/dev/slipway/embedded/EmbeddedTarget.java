@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.migration.KraftMigration;
@@ -78,7 +79,11 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   static EmbeddedTarget create(Configuration configuration) {
-    return new EmbeddedTarget(EmbeddedOptions.unspecified(ClassDataArchiveMode.of(configuration)));
+    EmbeddedTarget target =
+        new EmbeddedTarget(EmbeddedOptions.unspecified(ClassDataArchiveMode.of(configuration)));
+    return configuration.value(ConfigurationProperty.WARM_START)
+        ? target
+        : target.withoutWarmStart();
   }
 
   /**
@@ -214,6 +219,16 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   @CheckReturnValue
   public EmbeddedTarget withoutArchive() {
     return with(draft -> draft.archive = ClassDataArchiveMode.OFF);
+  }
+
+  /**
+   * Gives each cluster a new child JVM, which ends with it. If unspecified, the JVM waits a minute
+   * for a cluster of the same kind, which then starts in half the time. The setting {@code
+   * slipway.warm-start=false} has this effect for a whole JVM.
+   */
+  @CheckReturnValue
+  public EmbeddedTarget withoutWarmStart() {
+    return with(draft -> draft.startsWarm = false);
   }
 
   /**

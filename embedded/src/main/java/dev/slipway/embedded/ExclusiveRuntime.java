@@ -46,7 +46,7 @@ record ExclusiveRuntime(
 
   @Override
   public void close() {
-    hosts.forEach(NodeProcessSupervisor::close);
+    hosts.forEach(NodeProcessSupervisor::release);
     proxies.close();
     run.close();
     ports.close();

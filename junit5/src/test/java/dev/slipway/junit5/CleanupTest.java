@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.Producer;
@@ -40,7 +41,7 @@ class CleanupTest {
     Set<ProcessHandle> before = children();
     Set<String> threads = threads();
 
-    JupiterRunner.run(PassesAndFails.class);
+    JupiterRunner.run(Map.of("slipway.warm-start", "false"), PassesAndFails.class);
 
     assertThat(RecordingTarget.LAUNCHED)
         .singleElement()

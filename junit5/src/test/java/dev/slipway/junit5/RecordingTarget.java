@@ -8,6 +8,7 @@ import dev.slipway.core.target.TestTargetProvider;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.junit5.internal.sharing.TargetSelector;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The embedded target under another name, which records its calls. */
@@ -20,9 +21,11 @@ public final class RecordingTarget implements TestTarget {
   static final List<Deployment> LAUNCHED = new CopyOnWriteArrayList<>();
 
   private final String run;
+  private final boolean startsCold;
 
-  private RecordingTarget(String run) {
+  private RecordingTarget(String run, boolean startsCold) {
     this.run = run;
+    this.startsCold = startsCold;
   }
 
   static void reset() {
@@ -32,7 +35,8 @@ public final class RecordingTarget implements TestTarget {
 
   @Override
   public Deployment deploy(Request request) {
-    EmbeddedTarget target = EmbeddedTarget.create();
+    EmbeddedTarget target =
+        startsCold ? EmbeddedTarget.create().withoutWarmStart() : EmbeddedTarget.create();
     Deployment deployment =
         (request.oneProcessPerNode() ? target.oneProcessPerNode() : target).deploy(request.spec());
     EVENTS.add("launch " + request.spec().name());
@@ -58,7 +62,8 @@ public final class RecordingTarget implements TestTarget {
         throw new IllegalArgumentException("run: " + run.id() + " (expected: eight digits)");
       }
       EVENTS.add("open " + run.setting(TargetSelector.SETTING).orElse("?"));
-      return new RecordingTarget(NAME);
+      return new RecordingTarget(
+          NAME, run.setting("slipway.warm-start").equals(Optional.of("false")));
     }
   }
 

@@ -26,6 +26,17 @@ interface HostedServer {
     stop();
   }
 
+  /** Prepares a broker that has started for its first producer. */
+  default void prefetchProducerIds() {}
+
+  /**
+   * Stops the server as soon as possible, together with all others of its cluster. Its data is
+   * deleted next. Returns when it has released its ports.
+   */
+  default void discard() throws Exception {
+    stop();
+  }
+
   /** Stops the server gracefully, once it has started. Returns when it has released its ports. */
   void stop() throws Exception;
 }

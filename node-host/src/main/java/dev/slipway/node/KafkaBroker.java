@@ -32,6 +32,7 @@ final class KafkaBroker implements HostedServer {
 
   private final Path config;
   private volatile @Nullable KafkaServer server;
+  private volatile boolean discarded;
 
   KafkaBroker(Path config) {
     this.config = config;
@@ -39,7 +40,13 @@ final class KafkaBroker implements HostedServer {
 
   @Override
   public void run(Runnable started) throws Exception {
-    KafkaConfig parsed = KafkaConfig.fromProps(Utils.loadProps(config.toString()));
+    KafkaConfig parsed =
+        new KafkaConfig(Utils.loadProps(config.toString()), true) {
+          @Override
+          public Boolean controlledShutdownEnable() {
+            return !discarded && super.controlledShutdownEnable();
+          }
+        };
     new QuorumWait(parsed.zkConnect()).await();
     KafkaServer broker = startedUp(parsed);
     awaitFirstMetadata(parsed.brokerId());
@@ -113,6 +120,24 @@ final class KafkaBroker implements HostedServer {
             return cache.contains(name);
           }
         });
+  }
+
+  /**
+   * {@inheritDoc} The session ends beside the other steps, since ZooKeeper's client sleeps at its
+   * end.
+   */
+  @Override
+  public void discard() {
+    discarded = true;
+    Thread session =
+        new Thread(Objects.requireNonNull(server, "not started").zkClient()::close, "session-end");
+    session.start();
+    stop();
+  }
+
+  @Override
+  public void prefetchProducerIds() {
+    ProducerIds.prefetch(Objects.requireNonNull(server, "not started").transactionCoordinator());
   }
 
   @Override

@@ -50,6 +50,10 @@ final class KraftBrokerAccess implements MetadataWait.BrokerMetadata {
     }
   }
 
+  void prefetchProducerIds() {
+    ProducerIds.prefetch(broker.transactionCoordinator());
+  }
+
   void shutdown(Duration handover) {
     broker.shutdown(handover);
   }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import kafka.server.KafkaConfig;
@@ -95,6 +96,20 @@ final class KraftNode implements HostedServer {
   public void flushData() {
     Optional.ofNullable(snapshots).ifPresent(TopicSnapshots::flush);
     broker().ifPresent(broker -> broker.shutdown(HANDOVER));
+  }
+
+  @Override
+  public void prefetchProducerIds() {
+    broker().ifPresent(KraftBrokerAccess::prefetchProducerIds);
+  }
+
+  @Override
+  public void discard() throws Exception {
+    KafkaRaftServer running = Objects.requireNonNull(server, "not started");
+    Optional.ofNullable(snapshots).ifPresent(TopicSnapshots::close);
+    broker().ifPresent(broker -> broker.shutdown(Duration.ZERO));
+    KraftInternals.leaveQuorum(running);
+    running.shutdown();
   }
 
   @Override

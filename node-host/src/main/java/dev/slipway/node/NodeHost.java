@@ -34,6 +34,7 @@ public final class NodeHost {
   private final ParentWatch parent;
   private final BlockingQueue<Request> requests;
   private final PortPlaceholders ports = new PortPlaceholders();
+  private final HostReset reset = new HostReset();
 
   private NodeHost(
       FailureBroadcaster broadcaster, ParentWatch parent, BlockingQueue<Request> requests) {
@@ -114,6 +115,16 @@ public final class NodeHost {
                 () ->
                     awaitMetadata(
                         request.ids(0), request.argumentsFrom(2), millis(request.argument(1))));
+        case "prefetch-ids" ->
+            inBackground(
+                request, () -> nodes.values().forEach(node -> node.server().prefetchProducerIds()));
+        case "reset" ->
+            inBackground(
+                request,
+                () -> {
+                  reset.run(nodes.values());
+                  nodes.clear();
+                });
         case "outlive" -> inBackground(request, () -> detachFromParent(request));
         default -> throw new IllegalArgumentException("unknown command: " + request.fields());
       }
@@ -131,6 +142,7 @@ public final class NodeHost {
     String id = request.argument(1);
     Path config = Path.of(request.argument(2));
     Path log = Path.of(request.argument(3));
+    System.setProperty(AdminCommands.FOLDER, config.resolveSibling("..").normalize().toString());
     ServerRun previous = nodes.get(id);
     if (previous != null && !previous.isEnding()) {
       throw new IllegalStateException("node '%s' is running already; stop it first".formatted(id));

@@ -13,6 +13,7 @@ final class NodeLog {
 
   private final Writer writer;
   private boolean closed;
+  private boolean discarded;
   private volatile @Nullable String lastError;
 
   NodeLog(Path file) {
@@ -32,7 +33,7 @@ final class NodeLog {
    */
   synchronized boolean write(String entry) {
     if (closed) {
-      return false;
+      return discarded;
     }
     try {
       writer.write(entry);
@@ -50,6 +51,12 @@ final class NodeLog {
   /** Returns the last error that the node has logged, or null if there is none. */
   @Nullable String lastError() {
     return lastError;
+  }
+
+  /** Closes the file. Later entries count as written, so that they reach no other log. */
+  synchronized void discard() {
+    discarded = true;
+    close();
   }
 
   synchronized void close() {

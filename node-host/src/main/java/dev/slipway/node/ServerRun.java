@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -61,6 +63,10 @@ final class ServerRun {
 
   boolean isEnding() {
     return ending.get();
+  }
+
+  boolean hasFailed() {
+    return failure != null;
   }
 
   /** Checks whether the server has started, and is not ending. */
@@ -176,6 +182,22 @@ final class ServerRun {
       threads.log().write("%s had failed: %s%n".formatted(id, reason));
     }
     threads.log().close();
+  }
+
+  /** Begins to stop the node for good. What its remaining threads log afterwards is dropped. */
+  Future<?> discard() {
+    boolean runs = !ending.getAndSet(true);
+    FutureTask<?> task =
+        new FutureTask<>(
+            () -> {
+              if (runs) {
+                server.discard();
+              }
+              threads.log().discard();
+              return true;
+            });
+    new Thread(threads, task, id + "-stop").start();
+    return task;
   }
 
   private void interruptUntilDead(Thread thread, long limit)

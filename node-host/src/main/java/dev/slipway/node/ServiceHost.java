@@ -4,16 +4,12 @@ import dev.slipway.node.internal.line.EventWriter;
 import dev.slipway.node.internal.line.Request;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.apiguardian.api.API;
 
 /**
  * The main class of a child JVM with a server beside a cluster. It ends with its parent, which
  * sends one request with the server's main class and arguments.
- *
- * @hidden
  */
-@API(status = API.Status.INTERNAL)
-public final class ServiceHost {
+final class ServiceHost {
   private ServiceHost() {}
 
   /**

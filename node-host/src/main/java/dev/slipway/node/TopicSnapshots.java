@@ -1,6 +1,5 @@
 package dev.slipway.node;
 
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -47,9 +46,7 @@ final class TopicSnapshots implements MetadataPublisher {
    * to its loader.
    */
   static TopicSnapshots of(KafkaRaftServer server) throws ReflectiveOperationException {
-    Field field = KafkaRaftServer.class.getDeclaredField("sharedServer");
-    field.setAccessible(true);
-    SharedServer shared = (SharedServer) field.get(server);
+    SharedServer shared = KraftInternals.shared(server);
     TopicSnapshots snapshots = new TopicSnapshots(shared.snapshotEmitter());
     Future<?> unused = shared.loader().installPublishers(List.of(snapshots));
     return snapshots;

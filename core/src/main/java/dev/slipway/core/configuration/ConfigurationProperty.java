@@ -68,6 +68,14 @@ public final class ConfigurationProperty<T> {
           "on",
           "Whether embedded clusters use a class-data archive and create a missing one (`on`), only use one (`prepared`), or neither (`off`)");
 
+  /** A switch that keeps the child JVM of an embedded cluster for the next one. */
+  public static final ConfigurationProperty<Boolean> WARM_START =
+      new ConfigurationProperty<>(
+          "warm-start",
+          ValueType.flag(),
+          true,
+          "Whether the child JVM of an embedded cluster is kept for the next cluster");
+
   /** A switch that serves a web page for each cluster of JUnit tests. */
   public static final ConfigurationProperty<Boolean> PAGE =
       new ConfigurationProperty<>(
@@ -103,7 +111,8 @@ public final class ConfigurationProperty<T> {
   }
 
   static List<ConfigurationProperty<?>> all() {
-    return List.of(TARGET, REUSE, LINGER, KEEP_ON_FAILURE, PAGE, PAGE_WAIT, ARCHIVE, K3S_IMAGE);
+    return List.of(
+        TARGET, REUSE, LINGER, KEEP_ON_FAILURE, PAGE, PAGE_WAIT, ARCHIVE, WARM_START, K3S_IMAGE);
   }
 
   /** Returns the name, such as {@code slipway.k3s.image}. */

@@ -72,6 +72,8 @@ class ConfigurationTest {
             "PT1M",
             ARCHIVE,
             "prepared",
+            ConfigurationProperty.WARM_START,
+            "false",
             K3S_IMAGE,
             "rancher/k3s:v1.33.1-k3s1");
 
@@ -193,7 +195,7 @@ class ConfigurationTest {
             "system property slipway.targets: unknown, and has no effect (expected: slipway.target)",
             "system property slipway.moon.url: unknown, and has no effect (expected: one of"
                 + " slipway.target, slipway.reuse, slipway.linger, slipway.keep-on-failure,"
-                + " slipway.page, slipway.page-wait, slipway.archive, slipway.k3s.image)",
+                + " slipway.page, slipway.page-wait, slipway.archive, slipway.warm-start, slipway.k3s.image)",
             "environment variable SLIPWAY_REUSED: unknown, and has no effect (expected:"
                 + " SLIPWAY_REUSE)");
   }

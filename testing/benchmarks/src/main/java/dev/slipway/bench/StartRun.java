@@ -79,6 +79,20 @@ record StartRun(
     }
   }
 
+  /** Runs a fixture to its end, and returns what it has printed for an event. */
+  static String output(List<String> command, Path errors, String event)
+      throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(command)
+            .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
+            .start();
+    try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+      return await(output, event, command);
+    } finally {
+      process.waitFor();
+    }
+  }
+
   private static String await(BufferedReader output, String event, List<String> command)
       throws IOException {
     for (String line = output.readLine(); line != null; line = output.readLine()) {

@@ -288,6 +288,11 @@ public final class ClusterDirectory implements AutoCloseable {
     }
   }
 
+  /** Removes the records of child processes, which then go on when the folder is closed. */
+  public void forgetChildren() throws IOException {
+    children.delete();
+  }
+
   /**
    * Returns the files that a child JVM locks if it is to outlive this JVM. While they are locked,
    * no other JVM deletes the folder.

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,14 +51,23 @@ record ChildLaunch(
 
   @Override
   public Process start() throws IOException {
+    return start(folder, hostLog());
+  }
+
+  /**
+   * Launches the JVM.
+   *
+   * @param home its working folder, which also has its temporary files
+   */
+  Process start(ClusterDirectory home, Path log) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(command())
-            .directory(folder.path().toFile())
-            .redirectError(ProcessBuilder.Redirect.appendTo(hostLog().toFile()));
+        new ProcessBuilder(command(home))
+            .directory(home.path().toFile())
+            .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     inheritLittle(builder);
     Process process = builder.start();
     try {
-      folder.record(process.toHandle());
+      Stream.of(folder, home).distinct().forEach(its -> its.record(process.toHandle()));
     } catch (RuntimeException e) {
       // Without the record, no later JVM could kill the process.
       process.destroyForcibly();
@@ -103,7 +113,7 @@ record ChildLaunch(
         : List.of();
   }
 
-  private List<String> command() throws IOException {
+  private List<String> command(ClusterDirectory home) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(java().toString());
     // Settings for a short-lived JVM: only the fast compiler, no parallel garbage collector, no
@@ -132,7 +142,7 @@ record ChildLaunch(
             "-Dfile.encoding=UTF-8",
             // Compression libraries unpack native libraries to this folder, and a killed JVM does
             // not delete them.
-            "-Djava.io.tmpdir=" + folder.nativeTemp(),
+            "-Djava.io.tmpdir=" + home.nativeTemp(),
             // This is the number of attempts to bind an election port that is in use. 0 means no
             // limit (ZooKeeper Administrator's Guide, zookeeper.electionPortBindRetry).
             "-Dzookeeper.electionPortBindRetry=2",
@@ -142,11 +152,14 @@ record ChildLaunch(
     command.add(
         ClassPathOption.of(
             bundle.classPath(),
-            folder.path(),
-            folder.path().relativize(folder.childTemp().resolve(name + ".jar"))));
+            home.path(),
+            home.path().relativize(home.childTemp().resolve(name + ".jar"))));
     command.add(bundle.mainClass());
     // These are arguments, so that the child can delete the files however early this JVM ends.
-    folder.owned().forEach(path -> command.add(ProtocolLine.of("own", path.toString())));
+    Stream.of(folder, home)
+        .distinct()
+        .flatMap(its -> its.owned().stream())
+        .forEach(path -> command.add(ProtocolLine.of("own", path.toString())));
     folder
         .ownedIfEmpty()
         .ifPresent(path -> command.add(ProtocolLine.of("own-empty", path.toString())));

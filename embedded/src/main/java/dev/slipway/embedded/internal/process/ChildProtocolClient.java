@@ -86,6 +86,17 @@ final class ChildProtocolClient {
     return stopped;
   }
 
+  /**
+   * Ends all nodes. It fails if a request is still running, since that could reach the next
+   * cluster.
+   */
+  CompletableFuture<@Nullable Void> reset() {
+    return pending.isEmpty()
+        ? request("reset").thenRun(running::clear)
+        : CompletableFuture.failedFuture(
+            new IllegalStateException(pending.size() + " requests are running"));
+  }
+
   CompletableFuture<@Nullable Void> request(String command, String... arguments) {
     return query(command, arguments).thenApply(done -> null);
   }
@@ -110,7 +121,7 @@ final class ChildProtocolClient {
     }
   }
 
-  private void send(String... fields) throws IOException {
+  void send(String... fields) throws IOException {
     synchronized (toChild) {
       toChild.write(ProtocolLine.of(fields));
       toChild.write('\n');

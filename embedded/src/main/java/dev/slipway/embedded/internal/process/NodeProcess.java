@@ -79,6 +79,24 @@ public final class NodeProcess implements AutoCloseable {
     return process.pid();
   }
 
+  ProcessHandle handle() {
+    return process.toHandle();
+  }
+
+  /** Adds files that the child deletes when this JVM has ended. */
+  void own(List<Path> files) throws IOException {
+    for (Path file : files) {
+      connection.send("own", file.toString());
+    }
+  }
+
+  /** Ends all nodes without regard to their data. The child can then host another cluster. */
+  synchronized CompletableFuture<@Nullable Void> reset() {
+    return guard == null
+        ? connection.reset()
+        : CompletableFuture.failedFuture(new IllegalStateException("it is paused"));
+  }
+
   boolean isAlive() {
     return process.isAlive();
   }
@@ -136,6 +154,11 @@ public final class NodeProcess implements AutoCloseable {
         Long.toString(timeout.toMillis()),
         setting.key(),
         setting.value().strip());
+  }
+
+  /** Makes the brokers fetch producer ids, so that the first producer doesn't wait for them. */
+  public CompletableFuture<@Nullable Void> prefetchProducerIds() {
+    return connection.request("prefetch-ids");
   }
 
   /** Upgrades the features of the cluster to the levels of a new cluster of its version. */

@@ -3,6 +3,7 @@ package dev.slipway.embedded.internal.process;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ public final class NodeProcessSupervisor implements AutoCloseable {
   private final ChildJvm child;
   private final List<String> nodes;
   private @Nullable NodeProcess process;
+  private @Nullable WarmJvm warm;
   private boolean closed;
 
   public NodeProcessSupervisor(
@@ -42,6 +44,22 @@ public final class NodeProcessSupervisor implements AutoCloseable {
 
   public List<String> nodes() {
     return nodes;
+  }
+
+  /**
+   * Takes a JVM that has hosted an earlier cluster, or launches one that can host later ones.
+   *
+   * @param staticSettings the settings that servers read only once in a JVM
+   */
+  public synchronized void startWarm(Map<String, String> staticSettings) {
+    if (child instanceof ChildLaunch launch) {
+      WarmJvm.of(launch, staticSettings)
+          .ifPresent(
+              jvm -> {
+                warm = jvm;
+                process = jvm.process();
+              });
+    }
   }
 
   /** Returns the running process, which is launched if there is none. */
@@ -98,11 +116,29 @@ public final class NodeProcessSupervisor implements AutoCloseable {
     }
   }
 
+  /** Ends the nodes without regard to their data. A JVM that can host later clusters goes on. */
+  public void release() {
+    end(WarmJvm::release);
+  }
+
   @Override
   public void close() {
+    end(WarmJvm::close);
+  }
+
+  private void end(Consumer<WarmJvm> ending) {
+    WarmJvm jvm;
     synchronized (this) {
       closed = true;
+      jvm = warm;
+      warm = null;
+      if (jvm != null && jvm.process().equals(process)) {
+        process = null;
+      }
     }
     kill();
+    if (jvm != null) {
+      ending.accept(jvm);
+    }
   }
 }

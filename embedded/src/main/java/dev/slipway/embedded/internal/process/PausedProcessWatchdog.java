@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A shell process that watches over a paused child JVM, which can't detect the end of its parent.
@@ -53,7 +54,7 @@ final class PausedProcessWatchdog {
   }
 
   /** Starts a watchdog. The process may be paused as soon as this method has returned. */
-  static PausedProcessWatchdog over(ProcessHandle child, ClusterDirectory folder)
+  static PausedProcessWatchdog over(ProcessHandle child, ClusterDirectory... folders)
       throws IOException {
     List<String> command =
         new ArrayList<>(
@@ -63,8 +64,10 @@ final class PausedProcessWatchdog {
                 SCRIPT,
                 "slipway-pause-guard",
                 Long.toString(child.pid()),
-                folder.ownedIfEmpty().map(Object::toString).orElse("")));
-    folder.owned().forEach(path -> command.add(path.toString()));
+                folders[0].ownedIfEmpty().map(Object::toString).orElse("")));
+    Stream.of(folders)
+        .flatMap(folder -> folder.owned().stream())
+        .forEach(path -> command.add(path.toString()));
     Process shell =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     PausedProcessWatchdog guard = new PausedProcessWatchdog(shell);

@@ -37,6 +37,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * classes but those in the class-data archive.
  */
 public final class AdminCommands {
+  /** The system property with the folder of the cluster that this JVM hosts. */
+  public static final String FOLDER = "slipway.node.folder";
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
@@ -258,11 +260,11 @@ public final class AdminCommands {
 
   /**
    * Returns the settings with which clients connect to a secured cluster. They are in a file in the
-   * working folder, which is that of the cluster.
+   * folder of the cluster.
    */
   private static Properties security() {
     Properties settings = new Properties();
-    Path file = Path.of("tls", "admin.properties");
+    Path file = Path.of(System.getProperty(FOLDER, ""), "tls", "admin.properties");
     if (Files.exists(file)) {
       try (Reader text = Files.newBufferedReader(file)) {
         settings.load(text);
