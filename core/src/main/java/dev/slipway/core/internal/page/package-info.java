@@ -1,4 +1,4 @@
-/** What other modules contribute to the web page of a cluster. */
+/** Contributions of other modules to the web page of a cluster. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {"dev.slipway.page.*", "dev.slipway.testkit.*"})
