@@ -12,10 +12,17 @@ final class IdleJvms {
   private static final int MOST = 2;
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
-  /** The waiting JVMs with their timers, the oldest first. */
-  private static final Map<WarmJvm, Thread> IDLE = new LinkedHashMap<>();
+  /** The waiting JVMs, the oldest first. */
+  private static final Map<WarmJvm, Wait> IDLE = new LinkedHashMap<>();
 
   private IdleJvms() {}
+
+  /**
+   * The threads that end a waiting JVM.
+   *
+   * @param hook ends it before this JVM, so that its files are gone by then
+   */
+  private record Wait(Thread timer, Thread hook) {}
 
   static synchronized Optional<WarmJvm> take(List<Object> key) {
     Optional<WarmJvm> found =
@@ -25,19 +32,41 @@ final class IdleJvms {
   }
 
   static synchronized void add(WarmJvm jvm) {
-    Thread timer = new Thread(() -> expire(jvm), "slipway-idle-jvm");
-    timer.setDaemon(true);
-    IDLE.put(jvm, timer);
-    timer.start();
+    Wait wait =
+        new Wait(
+            new Thread(() -> expire(jvm), "slipway-idle-jvm"),
+            new Thread(() -> end(jvm), "slipway-exit-idle-jvm"));
+    try {
+      Runtime.getRuntime().addShutdownHook(wait.hook);
+    } catch (IllegalStateException exiting) {
+      jvm.close();
+      return;
+    }
+    IDLE.put(jvm, wait);
+    wait.timer.setDaemon(true);
+    wait.timer.start();
     if (IDLE.size() > MOST) {
-      WarmJvm oldest = IDLE.keySet().iterator().next();
-      remove(oldest);
-      oldest.close();
+      end(IDLE.keySet().iterator().next());
     }
   }
 
   private static void remove(WarmJvm jvm) {
-    Objects.requireNonNull(IDLE.remove(jvm)).interrupt();
+    Wait wait = Objects.requireNonNull(IDLE.remove(jvm));
+    if (!wait.timer.equals(Thread.currentThread())) {
+      wait.timer.interrupt();
+    }
+    try {
+      Runtime.getRuntime().removeShutdownHook(wait.hook);
+    } catch (IllegalStateException exiting) {
+      // The hook finds nothing to end.
+    }
+  }
+
+  private static synchronized void end(WarmJvm jvm) {
+    if (IDLE.containsKey(jvm)) {
+      remove(jvm);
+      jvm.close();
+    }
   }
 
   private static void expire(WarmJvm jvm) {
@@ -47,10 +76,10 @@ final class IdleJvms {
       return;
     }
     synchronized (IdleJvms.class) {
-      if (!IDLE.remove(jvm, Thread.currentThread())) {
-        return;
+      // It may have hosted another cluster in the meantime.
+      if (!Thread.currentThread().isInterrupted()) {
+        end(jvm);
       }
     }
-    jvm.close();
   }
 }
