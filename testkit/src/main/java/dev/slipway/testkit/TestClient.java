@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.Serdes;
  * <pre>{@code
  * try (TestClient client = TestClient.of(deployment)) {
  *   client.topic("orders").send("tea");
- *   client.awaitNoLag("billing", "orders");
+ *   client.topic("orders").await(1);
  * }
  * }</pre>
  */
