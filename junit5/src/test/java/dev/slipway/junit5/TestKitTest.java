@@ -11,6 +11,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -205,7 +206,7 @@ class TestKitTest {
     admin.listTopics().names().get();
     DescribeClusterOptions quick = new DescribeClusterOptions().timeoutMs(500);
 
-    kafka.network(0).delay(Duration.ofMinutes(10));
+    kafka.network(0).delay(ChronoUnit.FOREVER.getDuration());
     Future<?> delayed = admin.describeCluster().clusterId();
     assertThatThrownBy(() -> delayed.get(500, TimeUnit.MILLISECONDS))
         .isInstanceOf(TimeoutException.class);

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.network;
 
+import dev.slipway.core.probe.TimeLimit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -90,8 +92,10 @@ final class ProxyConnection {
   private void writeResponses() throws IOException, InterruptedException {
     for (Block block = responses.take(); block.bytes().hasRemaining(); block = responses.take()) {
       // The fault is read again, since its end releases what it has delayed.
-      while (System.nanoTime() - block.arrival() < fault.get().delay().toNanos()) {
-        Thread.sleep(Math.min(CHECK_INTERVAL.toMillis(), 1 + fault.get().delay().toMillis() / 10));
+      while (System.nanoTime() - block.arrival()
+          < TimeUnit.NANOSECONDS.convert(fault.get().delay())) {
+        Thread.sleep(
+            Math.min(CHECK_INTERVAL.toMillis(), 1 + TimeLimit.millis(fault.get().delay()) / 10));
       }
       if (fault.get().drops()) {
         dropped = true;

@@ -8,7 +8,9 @@ import dev.slipway.embedded.Until;
 import dev.slipway.testing.Repeat;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests nodes that are stopped, paused or killed in any state. */
 @Tag("thorough")
 class StoppedNodesTest {
+  /** The JVMs that earlier test classes have left for a warm start. */
+  private final List<ProcessHandle> others = ProcessHandle.current().children().toList();
 
   @Test
   @Repeat
@@ -57,8 +61,7 @@ class StoppedNodesTest {
       server.resume();
 
       FourLetterWord.awaitServing(port);
-      assertThat(ProcessHandle.current().children().map(ProcessHandle::pid))
-          .containsExactlyElementsOf(cluster.pids());
+      assertThat(ownChildren().map(ProcessHandle::pid)).containsExactlyElementsOf(cluster.pids());
     }
     assertThat(temp).isEmptyDirectory();
   }
@@ -70,7 +73,7 @@ class StoppedNodesTest {
 
     cluster.close();
 
-    assertThat(ProcessHandle.current().children()).isEmpty();
+    assertThat(ownChildren()).isEmpty();
     assertThat(temp).isEmptyDirectory();
   }
 
@@ -91,5 +94,9 @@ class StoppedNodesTest {
       TestCluster.get(cluster.start("kafka-0"));
       assertThat(cluster.failures).isEmpty();
     }
+  }
+
+  private Stream<ProcessHandle> ownChildren() {
+    return ProcessHandle.current().children().filter(child -> !others.contains(child));
   }
 }

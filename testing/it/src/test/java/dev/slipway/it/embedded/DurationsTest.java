@@ -20,6 +20,8 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testkit.TestClient;
+import dev.slipway.testkit.TestTopic;
 import dev.slipway.verify.existing.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +92,8 @@ class DurationsTest {
                     // Overloads call each other with the same limit.
                     .distinct())
         .containsExactlyInAnyOrder(
+            // TestKitTest delays for the longest time.
+            "BrokerNetwork.delay",
             // Called by verify with the rest of its own limit.
             "Access.plaintext",
             "BrokerQuestion.advertised",
@@ -139,6 +143,9 @@ class DurationsTest {
             // Use TimeLimit and the limits of verify too.
             "StrimziDeployment.verify",
             "StrimziTarget.readyWithin",
+            "TestClient.within",
+            "TestTopic.assertNone",
+            "TestTopic.within",
             "TimeLimit.in",
             "TimeLimit.millis",
             "TimeLimit.positive",
@@ -157,6 +164,19 @@ class DurationsTest {
     assertThat(kafka.verify(limit).orThrow().results()).isNotEmpty();
     assertThat(ExistingCluster.of(kafka.clientSettings()).within(limit).read().brokers())
         .hasSize(1);
+  }
+
+  @Test
+  void sendsAndAwaitsWithLongestLimit() {
+    try (TestClient client = TestClient.of(kafka)) {
+      TestTopic<String, String> orders = client.within(LONGEST).topic("orders").within(LONGEST);
+      orders.skipExisting();
+      orders.assertNone(SHORTEST);
+      orders.sendAll(List.of("tea", "tea"));
+
+      assertThat(orders.awaitValues(1)).containsExactly("tea");
+      assertThatThrownBy(() -> orders.assertNone(LONGEST)).isInstanceOf(AssertionError.class);
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
@@ -40,6 +41,8 @@ class ProcessPerNodeTest {
     shared =
         Layout.ONE_PROCESS
             .target()
+            // A test finds the process by the cluster's name in its command line.
+            .withoutWarmStart()
             .deploy(ShortSessionTimeout.cluster("shared", 1, 1, kafka -> {}));
   }
 
@@ -52,12 +55,12 @@ class ProcessPerNodeTest {
   @Test
   void killsAndRestartsBroker() {
     EmbeddedNode broker = kafka.broker(0);
-    long processes = ProcessHandle.current().children().count();
+    long processes = children("own").count();
 
     broker.kill();
 
     assertThat(broker.state()).isEqualTo(EmbeddedNode.State.STOPPED);
-    assertThat(ProcessHandle.current().children().count()).isEqualTo(processes - 1);
+    assertThat(children("own").count()).isEqualTo(processes - 1);
     broker.kill();
     broker.resume();
     assertThatThrownBy(broker::pause)
@@ -148,13 +151,7 @@ class ProcessPerNodeTest {
 
   @Test
   void restartsCrashedSharedProcess() throws Exception {
-    ProcessHandle host =
-        ProcessHandle.current()
-            .children()
-            .filter(child -> commandLine(child).contains("/shared-"))
-            .findAny()
-            .orElseThrow();
-    host.destroyForcibly();
+    children("shared").findAny().orElseThrow().destroyForcibly();
     Until.met(
         () -> shared.nodes().stream().allMatch(node -> node.state() == EmbeddedNode.State.STOPPED));
 
@@ -201,7 +198,9 @@ class ProcessPerNodeTest {
     assertThat(third.folder()).doesNotExist();
   }
 
-  private static String commandLine(ProcessHandle process) {
-    return process.info().commandLine().orElse("");
+  private static Stream<ProcessHandle> children(String cluster) {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().commandLine().orElse("").contains("/" + cluster + "-"));
   }
 }
