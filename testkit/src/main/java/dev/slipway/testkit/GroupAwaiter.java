@@ -116,7 +116,8 @@ record GroupAwaiter(Admin admin, String group, String topic, TimeLimit limit) {
             || e.getCause() instanceof AuthenticationException) {
           throw e;
         }
-        if (!limit.passed()) {
+        // Requests round their time down, so the last one can time out just before the limit.
+        if (limit.left().compareTo(INTERVAL) > 0) {
           seen = String.valueOf(e.getMessage());
         }
       }
