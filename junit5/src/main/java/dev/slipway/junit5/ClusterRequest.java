@@ -11,6 +11,7 @@ import dev.slipway.testkit.internal.KeyValues;
 import dev.slipway.testkit.service.ClusterService;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -133,115 +134,36 @@ record ClusterRequest(
   }
 
   ClusterRequest on(Target<?> other) {
-    return new ClusterRequest(
-        spec,
-        Optional.of(other),
-        oneProcessPerNode,
-        sharing,
-        keepOnFailure,
-        reused,
-        page,
-        networkFaults,
-        isOfAnnotation,
-        services);
+    return changed(draft -> draft.target = Optional.of(other));
   }
 
   ClusterRequest inProcesses() {
-    return new ClusterRequest(
-        spec,
-        target,
-        true,
-        sharing,
-        keepOnFailure,
-        reused,
-        page,
-        networkFaults,
-        isOfAnnotation,
-        services);
+    return changed(draft -> draft.oneProcessPerNode = true);
   }
 
   ClusterRequest shared(Sharing other) {
-    return new ClusterRequest(
-        spec,
-        target,
-        oneProcessPerNode,
-        other,
-        keepOnFailure,
-        reused,
-        page,
-        networkFaults,
-        isOfAnnotation,
-        services);
+    return changed(draft -> draft.sharing = other);
   }
 
   ClusterRequest kept() {
-    return new ClusterRequest(
-        spec,
-        target,
-        oneProcessPerNode,
-        sharing,
-        true,
-        reused,
-        page,
-        networkFaults,
-        isOfAnnotation,
-        services);
+    return changed(draft -> draft.keepOnFailure = true);
   }
 
   ClusterRequest withReuse() {
-    return new ClusterRequest(
-        spec,
-        target,
-        oneProcessPerNode,
-        sharing,
-        keepOnFailure,
-        true,
-        page,
-        networkFaults,
-        isOfAnnotation,
-        services);
+    return changed(draft -> draft.reused = true);
   }
 
   ClusterRequest withNetworkFaults() {
-    return new ClusterRequest(
-        spec,
-        target,
-        oneProcessPerNode,
-        sharing,
-        keepOnFailure,
-        reused,
-        page,
-        true,
-        isOfAnnotation,
-        services);
+    return changed(draft -> draft.networkFaults = true);
   }
 
   ClusterRequest with(List<ClusterService<?>> more) {
-    return new ClusterRequest(
-        spec,
-        target,
-        oneProcessPerNode,
-        sharing,
-        keepOnFailure,
-        reused,
-        page,
-        networkFaults,
-        isOfAnnotation,
-        Stream.concat(services.stream(), more.stream()).toList());
+    return changed(
+        draft -> draft.services = Stream.concat(services.stream(), more.stream()).toList());
   }
 
   ClusterRequest withPage() {
-    return new ClusterRequest(
-        spec,
-        target,
-        oneProcessPerNode,
-        sharing,
-        keepOnFailure,
-        reused,
-        true,
-        networkFaults,
-        isOfAnnotation,
-        services);
+    return changed(draft -> draft.page = true);
   }
 
   /**
@@ -250,5 +172,44 @@ record ClusterRequest(
    */
   boolean hasPage(ExtensionContext context) {
     return page || RunConfiguration.of(context).value(ConfigurationProperty.PAGE);
+  }
+
+  private ClusterRequest changed(Consumer<Draft> change) {
+    Draft draft = new Draft(this);
+    change.accept(draft);
+    return new ClusterRequest(
+        spec,
+        draft.target,
+        draft.oneProcessPerNode,
+        draft.sharing,
+        draft.keepOnFailure,
+        draft.reused,
+        draft.page,
+        draft.networkFaults,
+        isOfAnnotation,
+        draft.services);
+  }
+
+  /** A mutable copy of the options. */
+  private static final class Draft {
+    Optional<Target<?>> target;
+    boolean oneProcessPerNode;
+    Sharing sharing;
+    boolean keepOnFailure;
+    boolean reused;
+    boolean page;
+    boolean networkFaults;
+    List<ClusterService<?>> services;
+
+    Draft(ClusterRequest request) {
+      this.target = request.target;
+      this.oneProcessPerNode = request.oneProcessPerNode;
+      this.sharing = request.sharing;
+      this.keepOnFailure = request.keepOnFailure;
+      this.reused = request.reused;
+      this.page = request.page;
+      this.networkFaults = request.networkFaults;
+      this.services = request.services;
+    }
   }
 }
