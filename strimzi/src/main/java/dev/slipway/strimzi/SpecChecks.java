@@ -150,6 +150,7 @@ record SpecChecks(ClusterSpec spec, StrimziApi api, Refusals refusals) {
     }
     refusals.unlessAbsent(
         "kafka.jmx", kafka.jmx(), "Strimzi offers JMX only inside the Kubernetes cluster");
+    refusals.unlessAbsent("kafka.sasl", kafka.sasl(), "Strimzi creates the passwords of its users");
     port("kafka.clientPort", kafka.clientPort());
     port("kafka.internalPort", kafka.internalPort());
     settings("kafka", kafka.settings(), key -> IgnoredSettings.isOfBrokers(key, api));
@@ -212,6 +213,10 @@ record SpecChecks(ClusterSpec spec, StrimziApi api, Refusals refusals) {
     refusals.unlessDefault(place + "layout.ports", layout.ports(), List.of(), reason);
     refusals.unlessDefault(
         place + "layout.selectorLabels", layout.selectorLabels(), Map.of(), reason);
+    refusals.unlessDefault(
+        place + "layout.shortLoadBalancerNames", layout.shortLoadBalancerNames(), false, reason);
+    refusals.unlessDefault(
+        place + "layout.adopted", layout.adopted(), false, "Strimzi creates its own nodes");
     length("the pod", Names.of(spec).pod(role, lastId(role, nodes)));
   }
 

@@ -25,6 +25,7 @@ import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.QuotaSpec;
+import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
@@ -61,6 +62,7 @@ class OptionCoverageTest {
           ServiceAccount.class,
           QuotaSpec.class,
           PortSpec.class,
+          SaslSpec.class,
           ExistingZooKeeper.class);
 
   /** The types that JSON has as a single value. */

@@ -26,6 +26,7 @@ import dev.slipway.core.model.NodeRequirement;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.QuotaSpec;
+import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.model.Toleration;
@@ -216,7 +217,10 @@ final class Specs {
                                 .clientService("c")
                                 .dataFolder("d")
                                 .port(PortSpec.Use.CLIENT, "tcp-e")
-                                .selectorLabel("f", "g")))
+                                .selectorLabel("f", "g")
+                                .shortLoadBalancerNames(true)
+                                .adopted(true))
+                    .sasl(sasl -> sasl.source("passwords").mechanism(SaslMechanism.PLAIN)))
         .expose("with-hyphen", hostPort())
         .expose("shared", loadBalancerPerBroker().sharing(AddressSharing.CILIUM))
         .allow(new ServiceAccount("shop", "apps"))

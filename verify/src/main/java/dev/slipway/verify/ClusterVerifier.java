@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -149,7 +150,15 @@ public final class ClusterVerifier implements Verifier {
   private static List<Door> permitted(ClusterPlan plan, List<Door> doors, List<String> notes) {
     List<Door> permitted = new ArrayList<>(doors);
     for (ListenerPlan listener : plan.listeners()) {
-      if (SecurityPlan.of(plan).filter(security -> !security.admitsAdmin(listener)).isPresent()) {
+      if (!SaslUsers.admitsAdmin(plan, listener)) {
+        permitted.removeIf(door -> door.listener().equals(listener.kafkaName()));
+        notes.add(
+            "no record is written through "
+                + listener.kafkaName()
+                + ", where Slipway is no super user");
+      } else if (SecurityPlan.of(plan)
+          .filter(security -> !security.admitsAdmin(listener))
+          .isPresent()) {
         permitted.removeIf(door -> door.listener().equals(listener.kafkaName()));
         notes.add(
             "no record is written through "

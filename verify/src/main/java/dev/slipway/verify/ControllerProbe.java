@@ -2,7 +2,6 @@ package dev.slipway.verify;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ControllerLook;
@@ -21,11 +20,7 @@ final class ControllerProbe {
 
   ControllerProbe(ClusterPlan plan, Access access) {
     this.voters = plan.voters();
-    this.security =
-        access
-            .secured()
-            .map(secured -> secured.as(MutualTls.ADMIN, plan.interBrokerListener()))
-            .orElseGet(plan.interBrokerListener()::security);
+    this.security = access.controllerSecurity(plan);
     this.access = access;
   }
 

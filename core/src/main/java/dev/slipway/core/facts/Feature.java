@@ -29,7 +29,9 @@ public enum Feature {
   /** The use of existing ZooKeeper servers. */
   EXISTING_ZOOKEEPER("an existing ZooKeeper"),
   /** A layout with more than the first id. */
-  LAYOUT("names, folders, users, ports and labels of pods");
+  LAYOUT("names, folders, users, ports and labels of pods"),
+  /** Listeners with SASL whose passwords are in an existing Secret. */
+  SASL("passwords from a Secret");
 
   private final String words;
 

@@ -95,10 +95,7 @@ record StoreReader(ClusterPlan plan, Access access) {
   }
 
   private ListenerSecurity security() {
-    return access
-        .secured()
-        .map(secured -> secured.as(ListenerSecurity.MutualTls.ADMIN, plan.interBrokerListener()))
-        .orElseGet(plan.interBrokerListener()::security);
+    return access.controllerSecurity(plan);
   }
 
   ZooKeeperClient connect() throws IOException {

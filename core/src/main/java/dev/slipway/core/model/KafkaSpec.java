@@ -109,6 +109,9 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
    */
   @Format(TextFormat.LABEL_KEY) public abstract Optional<String> rackLabel();
 
+  /** The listeners with SASL and with existing passwords. If unspecified, none. */
+  public abstract Optional<SaslSpec> sasl();
+
   /** The topics that are created before the cluster is reported as ready. If unspecified, none. */
   public abstract List<TopicSpec> topics();
 
@@ -147,6 +150,7 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
     return describe(text)
         .optional("rackLabel", rackLabel())
         .optional("jmx", jmx())
+        .optional("sasl", sasl())
         .list("topics", topics())
         .toString();
   }
@@ -176,6 +180,16 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
     /** Sets {@link KafkaSpec#rackLabel()} to {@code topology.kubernetes.io/zone}. */
     default Builder zonesAsRacks() {
       return rackLabel(SpreadSpec.overZones(1).topologyKey());
+    }
+
+    /** Sets {@link KafkaSpec#sasl()}. */
+    Builder sasl(SaslSpec sasl);
+
+    /** Sets {@link KafkaSpec#sasl()}. */
+    default Builder sasl(Consumer<? super SaslSpec.Builder> described) {
+      SaslSpec.Builder sasl = SaslSpec.builder();
+      described.accept(sasl);
+      return sasl(sasl.build());
     }
 
     /** Adds an element to {@link KafkaSpec#topics()}. */

@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
@@ -59,6 +60,27 @@ public abstract class LayoutSpec {
    */
   @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> selectorLabels();
 
+  /**
+   * The choice to name the Services of brokers with load balancers like those with NodePorts, as in
+   * {@code kafka-0-external}. If unspecified, their names end with {@code -lb}.
+   */
+  @Value.Default
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean shortLoadBalancerNames() {
+    return false;
+  }
+
+  /**
+   * The mark of nodes that another tool has created. Until their takeover is finished, such a node
+   * doesn't start without its data, and deployments are refused. If unspecified, Slipway has
+   * created the nodes.
+   */
+  @Value.Default
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean adopted() {
+    return false;
+  }
+
   @Value.Check
   LayoutSpec check() {
     firstId().ifPresent(id -> Require.atLeast(0, "layout.firstId", id));
@@ -96,6 +118,8 @@ public abstract class LayoutSpec {
         .optional("userId", userId().stream().boxed().findFirst())
         .list("ports", ports())
         .map("selectorLabels", selectorLabels())
+        .unless(false, "shortLoadBalancerNames", shortLoadBalancerNames())
+        .unless(false, "adopted", adopted())
         .toString();
   }
 
@@ -137,6 +161,12 @@ public abstract class LayoutSpec {
 
     /** Adds an entry to {@link LayoutSpec#selectorLabels()}. */
     Builder selectorLabel(String key, String value);
+
+    /** Sets {@link LayoutSpec#shortLoadBalancerNames()}. */
+    Builder shortLoadBalancerNames(boolean shortNames);
+
+    /** Sets {@link LayoutSpec#adopted()}. */
+    Builder adopted(boolean adopted);
 
     /** Builds the value. */
     @CheckReturnValue

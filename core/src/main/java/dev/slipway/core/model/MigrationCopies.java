@@ -51,6 +51,16 @@ public final class MigrationCopies {
         .toList();
   }
 
+  /** Returns a copy whose brokers lack a setting. */
+  public static ClusterSpec withoutSetting(ClusterSpec spec, String key) {
+    Map<String, String> settings = new TreeMap<>(spec.kafka().settings());
+    settings.remove(key);
+    return spec.toBuilder()
+        .kafka(
+            (KafkaSpec) replaced(spec.kafka(), ImmutableKafkaSpec.builder(), "settings", settings))
+        .build();
+  }
+
   private static Stream<String> differing(Object one, Object other) {
     return SpecAttribute.of(one).stream()
         .filter(attribute -> !attribute.read(one).equals(attribute.read(other)))

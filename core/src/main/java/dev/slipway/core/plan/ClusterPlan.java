@@ -287,6 +287,7 @@ public record ClusterPlan(
     return (voters().isEmpty()
             || MigrationSpec.phaseOf(spec).equals(Optional.of(MigrationSpec.Phase.CONTROLLERS)))
         && SecurityPlan.of(this).isEmpty()
+        && spec.kafka().sasl().isEmpty()
         && !advertises(AddressSource.OWN_MACHINE);
   }
 

@@ -72,6 +72,19 @@ public sealed interface ListenerSecurity {
     }
   }
 
+  /** SASL without TLS, with the users and passwords of a {@code SaslSpec}. */
+  record GivenSasl() implements ListenerSecurity {
+    @Override
+    public String protocol() {
+      return "SASL_PLAINTEXT";
+    }
+
+    @Override
+    public Map<String, String> clientSettings() {
+      return Map.of("security.protocol", protocol());
+    }
+  }
+
   /**
    * The protocol of a listener with the credentials of one client. It is never part of a plan.
    *

@@ -18,6 +18,7 @@ import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.quorum.Quorum;
 import dev.slipway.core.planning.internal.setting.AdjustedDefaults;
 import dev.slipway.core.planning.internal.setting.ConfigBuilder;
+import dev.slipway.core.planning.internal.setting.SaslSettings;
 import dev.slipway.core.planning.internal.setting.SecuritySettings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,13 +28,11 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Plans every broker and its {@code server.properties}. */
 final class BrokerPlanner {
   private static final String FILE = "server.properties";
   private static final String ADVERTISED = "advertised.listeners";
-  private static final String PROVIDERS = "config.providers";
 
   private final PlanningContext inputs;
   private final AddressScheme addresses;
@@ -114,13 +113,18 @@ final class BrokerPlanner {
             ListenerPlanner.interBroker(inputs, listeners).kafkaName(),
             "listener for traffic between brokers");
     SecuritySettings.add(config, inputs, listeners);
+    SaslSettings.add(config, inputs, listeners);
     quorum.configure(config);
     config.topology(
         "log.dirs", addresses.dataFolder(NodeRole.BROKER, ordinal), "in the node's storage");
     Map<String, String> userSettings = inputs.spec().kafka().settings();
     if (endpoints.stream()
         .anyMatch(any -> any.advertised().source() == AddressSource.OWN_MACHINE)) {
-      nodeAddress(config, userSettings);
+      config.variables(
+          Advertised.OfMachine.PROVIDER,
+          Advertised.OfMachine.VARIABLE,
+          userSettings,
+          "the address of its Kubernetes node");
     }
     if (inputs.spec().kafka().rackLabel().isPresent()) {
       racks(config, ordinal);
@@ -153,28 +157,6 @@ final class BrokerPlanner {
   private static String advertised(ListenerEndpoints endpoints) {
     Advertised advertised = endpoints.advertised();
     return advertised.setting().orElseGet(advertised::toString);
-  }
-
-  /**
-   * Adds a configuration provider that reads the address of the broker's Kubernetes node, besides
-   * the user's own providers.
-   */
-  private static void nodeAddress(ConfigBuilder config, Map<String, String> userSettings) {
-    String provider = PROVIDERS + "." + Advertised.OfMachine.PROVIDER;
-    String reason = "the address of its Kubernetes node";
-    config
-        .topology(
-            PROVIDERS,
-            Stream.concat(
-                    Stream.ofNullable(userSettings.get(PROVIDERS)).filter(own -> !own.isBlank()),
-                    Stream.of(Advertised.OfMachine.PROVIDER))
-                .collect(Collectors.joining(",")),
-            reason)
-        .topology(
-            provider + ".class",
-            "org.apache.kafka.common.config.provider.EnvVarConfigProvider",
-            reason)
-        .topology(provider + ".param.allowlist.pattern", Advertised.OfMachine.VARIABLE, reason);
   }
 
   /**

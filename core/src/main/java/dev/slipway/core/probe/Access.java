@@ -1,5 +1,6 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
@@ -22,6 +23,16 @@ public interface Access {
    * @param id the id of the ZooKeeper server
    */
   Optional<Endpoint> server(int id);
+
+  /**
+   * Returns the protocol of the controllers, with the credentials of Slipway. ZooKeeper uses TLS if
+   * this protocol does.
+   */
+  default ListenerSecurity controllerSecurity(ClusterPlan plan) {
+    return secured()
+        .map(secured -> secured.as(ListenerSecurity.MutualTls.ADMIN, plan.interBrokerListener()))
+        .orElseGet(plan.interBrokerListener()::security);
+  }
 
   /**
    * Returns the address of a KRaft controller; empty if it can't be reached. By default, this is

@@ -26,7 +26,7 @@ import javax.security.sasl.SaslException;
 final class SaslLogin {
   private static final int HANDSHAKE = 17;
   private static final int AUTHENTICATE = 36;
-  private static final int KEY_BITS = 512;
+
   private static final Pattern CHALLENGE = Pattern.compile("r=([^,]+),s=([^,]+),i=([1-9]\\d{3,4})");
 
   private final KafkaProtocolClient client;
@@ -57,14 +57,18 @@ final class SaslLogin {
       }
       return;
     }
+    if (mechanism.equals("PLAIN")) {
+      exchange("\0" + option("username") + "\0" + option("password"));
+      return;
+    }
     try {
-      scram();
+      scram(mechanism.endsWith("256") ? 256 : 512);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(mechanism + ": " + e.getMessage(), e);
     }
   }
 
-  private void scram() throws IOException, GeneralSecurityException {
+  private void scram(int bits) throws IOException, GeneralSecurityException {
     String nonce = UUID.randomUUID().toString();
     String first = "n=" + option("username") + ",r=" + nonce;
     Matcher challenge = CHALLENGE.matcher(exchange("n,," + first));
@@ -72,18 +76,18 @@ final class SaslLogin {
       throw new IOException("a malformed response (expected: a challenge of SCRAM)");
     }
     byte[] salted =
-        SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
+        SecretKeyFactory.getInstance("PBKDF2WithHmacSHA" + bits)
             .generateSecret(
                 new PBEKeySpec(
                     option("password").toCharArray(),
                     Base64.getDecoder().decode(challenge.group(2)),
                     Integer.parseInt(challenge.group(3)),
-                    KEY_BITS))
+                    bits))
             .getEncoded();
     String last = "c=biws,r=" + challenge.group(1);
     String messages = first + "," + challenge.group() + "," + last;
     byte[] proof = hmac(salted, "Client Key");
-    byte[] signature = hmac(MessageDigest.getInstance("SHA-512").digest(proof), messages);
+    byte[] signature = hmac(MessageDigest.getInstance("SHA-" + bits).digest(proof), messages);
     for (int i = 0; i < proof.length; i++) {
       proof[i] ^= signature[i];
     }
@@ -95,7 +99,7 @@ final class SaslLogin {
   }
 
   private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
-    Mac mac = Mac.getInstance("HmacSHA512");
+    Mac mac = Mac.getInstance("HmacSHA" + key.length * Byte.SIZE);
     mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
     return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
   }

@@ -164,6 +164,19 @@ public final class ZooKeeperClient implements Closeable {
     request(DELETE, List.of(znode), (path, request) -> request.writeInt(ANY_VERSION));
   }
 
+  /** Returns the names of the children of a znode; none if it doesn't exist. */
+  public List<String> children(String znode) throws IOException {
+    List<String> children = new ArrayList<>();
+    for (ByteBuffer response :
+        request(GET_CHILDREN, List.of(znode), (path, request) -> request.writeBoolean(false))
+            .values()) {
+      for (int left = response.getInt(); left > 0; left--) {
+        children.add(text(response));
+      }
+    }
+    return children;
+  }
+
   /** Sends a request for each path, and returns the responses for those that exist. */
   private Map<String, ByteBuffer> request(int operation, List<String> paths, Arguments arguments)
       throws IOException {

@@ -199,7 +199,11 @@ public enum ProblemCode {
   /** Brokers that are spread over zones which Kafka doesn't know. */
   ZONES_WITHOUT_RACKS("PLAN-121", "Zones without racks"),
   /** Options of pods that contradict each other or those of Slipway. */
-  POD_OPTION("PLAN-122", "Option of pods is invalid");
+  POD_OPTION("PLAN-122", "Option of pods is invalid"),
+  /** The listeners, mechanisms and users of SASL don't fit together. */
+  SASL_INVALID("PLAN-130", "SASL is invalid"),
+  /** Restarted nodes could not connect to those that still run. */
+  SASL_CHANGED("PLAN-131", "SASL between nodes can't change");
 
   private final String id;
   private final String title;

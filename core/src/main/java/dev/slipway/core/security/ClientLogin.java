@@ -1,5 +1,6 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
@@ -32,6 +33,7 @@ public record ClientLogin(String user, ListenerPlan listener) {
         preferred.stream()
             .filter(listener -> listener.audience() != Audience.BROKERS)
             .filter(listener -> security.isEmpty() || security.get().admitsAdmin(listener))
+            .filter(listener -> SaslUsers.admitsAdmin(plan, listener))
             .findFirst()
             .orElseGet(plan::interBrokerListener));
   }

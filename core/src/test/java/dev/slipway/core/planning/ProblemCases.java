@@ -37,6 +37,9 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NodeAddressType;
+import dev.slipway.core.model.SaslMechanism;
+import dev.slipway.core.model.SaslSpec;
+import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
@@ -78,6 +81,7 @@ final class ProblemCases {
     all.monitoring();
     all.security();
     all.exposedPorts();
+    all.sasl();
     all.targets();
     return all.cases;
   }
@@ -1138,6 +1142,85 @@ final class ProblemCases {
         .kafka(kafka -> kafka.brokers(3))
         .security(security -> security.user(user, permitted -> permitted.produce(topic)))
         .build();
+  }
+
+  private void sasl() {
+    SaslSpec brokers =
+        SaslSpec.builder()
+            .source("passwords")
+            .mechanism(SaslMechanism.PLAIN)
+            .interBrokerUser(SaslUser.of("brokers", "brokers"))
+            .build();
+    ClusterSpec withSasl = kafka(k -> k.brokers(3).sasl(brokers));
+    add(
+        "SASL without mechanisms",
+        ProblemCode.SASL_INVALID,
+        kafka(k -> k.brokers(3).sasl(s -> s.source("passwords"))));
+    add(
+        "mechanism of brokers that they refuse",
+        ProblemCode.SASL_INVALID,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .sasl(
+                        brokers.toBuilder()
+                            .interBrokerMechanism(SaslMechanism.SCRAM_SHA_256)
+                            .build())));
+    add(
+        "SASL of an unknown listener, without users",
+        ProblemCode.SASL_INVALID,
+        kafka(k -> k.brokers(3).sasl(brokers.toBuilder().listener("internal").build())));
+    add(
+        "two passwords of a user",
+        ProblemCode.SASL_INVALID,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .sasl(brokers.toBuilder().user(SaslUser.of("brokers", "clients", 0)).build())));
+    add(
+        "JAAS beside SASL",
+        ProblemCode.SETTING_OWNED,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .sasl(brokers)
+                    .setting("listener.name.internal.plain.sasl.jaas.config", "x")));
+    add(
+        "brokers that are no super users",
+        ProblemCode.SETTING_LOCKS_OUT,
+        kafka(
+            k ->
+                k.brokers(3)
+                    .sasl(brokers)
+                    .setting("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer")
+                    .setting("super.users", "User:ANONYMOUS")));
+    add("SASL on one machine", ProblemCode.TARGET_CANNOT, withSasl, loopback(withSasl));
+    add(
+        "SASL given up",
+        ProblemCode.SASL_CHANGED,
+        kafka(k -> k.brokers(3)),
+        facts().deployed(withSasl).build());
+    add(
+        "SASL added to running brokers",
+        ProblemCode.SASL_CHANGED,
+        withSasl,
+        facts().deployed(kafka(k -> k.brokers(3))).build());
+    ClusterSpec withUser =
+        kafka(
+            k -> k.brokers(3).sasl(brokers.toBuilder().user(SaslUser.of("shop", "shop")).build()));
+    add(
+        "limited user during the change to TLS",
+        ProblemCode.SASL_CHANGED,
+        withUser.toBuilder().security(s -> s.migrationStage(1)).build(),
+        facts()
+            .deployed(
+                withUser.toBuilder()
+                    .kafka(
+                        k ->
+                            k.setting(
+                                "authorizer.class.name", "kafka.security.authorizer.AclAuthorizer"))
+                    .build())
+            .build());
   }
 
   private void targets() {

@@ -13,6 +13,9 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.QuotaSpec;
+import dev.slipway.core.model.SaslMechanism;
+import dev.slipway.core.model.SaslSpec;
+import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.TopicSpec;
@@ -60,6 +63,14 @@ class SpecCopyTest {
       collect(new RandomWalk(new RandomValues(new Random(seed)), refusals).run());
     }
     collect(KraftSpec.builder().controllers(3).setting("num.io.threads", "2").build());
+    collect(
+        SaslSpec.builder()
+            .source("passwords")
+            .mechanism(SaslMechanism.PLAIN)
+            .listener("client")
+            .user(SaslUser.of("shop", "clients", 1))
+            .interBrokerUser(SaslUser.of("brokers", "brokers"))
+            .build());
     collect(
         SecuritySpec.builder()
             .user(

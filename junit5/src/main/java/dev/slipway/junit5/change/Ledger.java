@@ -81,8 +81,23 @@ public final class Ledger implements AutoCloseable {
    * @throws IllegalStateException if the topic can't be created
    */
   public static Ledger open(Deployment cluster) {
+    return open(cluster.clientSettings(), TopicDeletion.isSafeIn(cluster));
+  }
+
+  /**
+   * Creates a topic in any cluster, and begins to write to it. The topic stays after {@link
+   * #close()}.
+   *
+   * @param clientSettings {@code bootstrap.servers}, and the settings of a user that may create,
+   *     write and read topics
+   */
+  public static Ledger open(Map<String, ?> clientSettings) {
+    return open(Map.copyOf(clientSettings), false);
+  }
+
+  private static Ledger open(Map<String, Object> settings, boolean deletesTopic) {
     String topic = "slipway-ledger-" + UUID.randomUUID();
-    Ledger ledger = new Ledger(cluster.clientSettings(), topic, TopicDeletion.isSafeIn(cluster));
+    Ledger ledger = new Ledger(settings, topic, deletesTopic);
     ledger.administer(
         admin -> {
           admin

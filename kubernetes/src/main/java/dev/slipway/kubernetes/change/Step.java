@@ -121,7 +121,9 @@ public record Step(Kind kind, String subject, List<Change> changes) {
      * Removes TLS, authentication and permissions from a secured cluster, in several rolling
      * restarts.
      */
-    UNSECURE("remove security", "everybody who reaches the brokers can read and change everything");
+    UNSECURE("remove security", "everybody who reaches the brokers can read and change everything"),
+    /** Makes the objects of another tool those of the cluster. */
+    ADOPT("adopt", "pods keep running; no claim is deleted");
 
     private final String does;
     private final String risk;

@@ -9,6 +9,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.RemoteJmx;
+import dev.slipway.kubernetes.internal.image.SaslSecret;
 import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.Decoration;
 import dev.slipway.kubernetes.spi.ExposureRenderer;
@@ -59,6 +60,8 @@ record Contributions(List<Part> parts) {
                         "security",
                         new CredentialSecrets(security).contribution(context),
                         Set.of())));
+    SaslSecret.of(context.plan())
+        .ifPresent(secret -> parts.add(new Part("sasl", secret.contribution(), Set.of())));
     RemoteJmx.of(context)
         .ifPresent(jmx -> parts.add(new Part("jmx", jmx.contribution(), Set.of())));
     context

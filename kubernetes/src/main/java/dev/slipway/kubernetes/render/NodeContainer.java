@@ -4,6 +4,7 @@ import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.VariableSpec;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
+import dev.slipway.kubernetes.internal.image.DataGuard;
 import dev.slipway.kubernetes.internal.image.DefaultHeap;
 import dev.slipway.kubernetes.internal.image.ImageEntrypoint;
 import dev.slipway.kubernetes.internal.image.Probes;
@@ -122,6 +123,16 @@ final class NodeContainer {
                 variables.merge(
                     "CLASSPATH", mount.path() + "/*", (before, added) -> before + ":" + added));
     List<EnvVar> environment = new ArrayList<>();
+    if (DataGuard.appliesTo(workload.plan())) {
+      environment.add(
+          new EnvVarBuilder()
+              .withName(DataGuard.VARIABLE)
+              .withNewValueFrom()
+              .withNewConfigMapKeyRef(
+                  DataGuard.KEY, DataGuard.configMap(workload.cluster().name()), true)
+              .endValueFrom()
+              .build());
+    }
     for (VariableSpec variable : workload.pod().variables()) {
       variables.remove(variable.name());
       environment.add(reference(variable));

@@ -66,6 +66,10 @@ final class TwinPlanner {
     ClusterSpec.Builder twin =
         ClusterSpec.builder().name(original.name()).quorum(quorum()).kafka(kafka());
     original.security().map(this::security).ifPresent(twin::security);
+    original
+        .kafka()
+        .sasl()
+        .ifPresent(sasl -> omissions.add("left out", "SASL with existing passwords"));
     KafkaSpec kafka = original.kafka();
     Map.of(
             "mesh", original.mesh().isPresent(),

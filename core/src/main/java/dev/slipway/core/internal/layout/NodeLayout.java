@@ -35,7 +35,8 @@ public record NodeLayout(
     String dataFolder,
     int userId,
     Map<Use, PortSpec> ports,
-    Map<String, String> selectorLabels) {
+    Map<String, String> selectorLabels,
+    String loadBalancerSuffix) {
   /** The user id in the official images of Kafka and ZooKeeper. */
   public static final int IMAGE_USER = 1_000;
 
@@ -104,7 +105,8 @@ public record NodeLayout(
         layout.dataFolder().orElse(role == NodeRole.ZOOKEEPER ? "zookeeper" : "logs"),
         layout.userId().orElse(IMAGE_USER),
         Collections.unmodifiableMap(ports),
-        layout.selectorLabels());
+        layout.selectorLabels(),
+        layout.shortLoadBalancerNames() ? "" : "-lb");
   }
 
   private static Map<Use, PortSpec> defaultPorts(NodeRole role) {

@@ -3,6 +3,7 @@
     status = API.Status.INTERNAL,
     consumers = {
       "dev.slipway.backup.*",
+      "dev.slipway.bitnami.*",
       "dev.slipway.kubernetes.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.verify.*"

@@ -43,12 +43,7 @@ public final class TopicSettingsLog {
    * @throws IOException if there is no leader, or it doesn't respond
    */
   public static TopicSettingsLog read(ClusterPlan plan, Access access) throws IOException {
-    ListenerSecurity security =
-        access
-            .secured()
-            .map(
-                secured -> secured.as(ListenerSecurity.MutualTls.ADMIN, plan.interBrokerListener()))
-            .orElseGet(plan.interBrokerListener()::security);
+    ListenerSecurity security = access.controllerSecurity(plan);
     OptionalInt leader =
         ControllerLook.at(plan.voters(), access::controller, security, RESPONSE).leader();
     Endpoint address =

@@ -28,6 +28,7 @@ import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
+import dev.slipway.kubernetes.internal.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
@@ -90,8 +91,15 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
 
   /** Requests the status of the KRaft quorum from these controllers. */
   public ControllerLook quorum(List<VoterPlan> voters, Duration limit) {
-    return ControllerLook.at(
-        voters, this::controller, as(MutualTls.ADMIN, plan.interBrokerListener()), limit);
+    return ControllerLook.at(voters, this::controller, controllerSecurity(plan), limit);
+  }
+
+  @Override
+  public ListenerSecurity controllerSecurity(ClusterPlan of) {
+    return SaslPasswords.of(target.client(), of)
+        .filter(passwords -> !of.interBrokerListener().security().encrypts())
+        .map(SaslPasswords::atControllers)
+        .orElseGet(() -> as(MutualTls.ADMIN, of.interBrokerListener()));
   }
 
   @Override
@@ -108,6 +116,9 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
 
   @Override
   public ListenerSecurity as(String user, ListenerPlan listener) {
+    if (listener.security() instanceof ListenerSecurity.GivenSasl) {
+      return SaslPasswords.of(target.client(), plan).orElseThrow().at(listener);
+    }
     return listener.security() instanceof ListenerSecurity.Plaintext
         ? listener.security()
         : credentials(user).as(user, listener);

@@ -142,6 +142,13 @@ public final class CatchUpAgent {
           }
         });
     client.put("security.protocol", ofListener("listener.security.protocol.map"));
+    String mechanism = setting("sasl.mechanism.inter.broker.protocol");
+    if (ofListener("listener.security.protocol.map").startsWith("SASL")) {
+      client.put("sasl.mechanism", mechanism);
+      client.put(
+          "sasl.jaas.config",
+          setting(prefix + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config"));
+    }
     client.put("bootstrap.servers", "localhost:" + port);
     client.put("client.id", "slipway-catch-up");
     // The name of a pod may still resolve to its former address.

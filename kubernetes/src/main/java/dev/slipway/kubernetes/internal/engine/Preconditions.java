@@ -11,10 +11,12 @@ import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
+import dev.slipway.kubernetes.internal.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.preflight.ForeignWorkloads;
 import dev.slipway.kubernetes.internal.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.preflight.RetainedVolumeCheck;
 import dev.slipway.kubernetes.internal.preflight.SuspendedStatefulSets;
@@ -104,6 +106,12 @@ final class Preconditions {
    */
   void requireKnown(Difference difference) {
     DeployedSpec.requireReadable(planner.spec().name(), difference.observed(), target.providers());
+    if (!target.options().transition().takesOver()) {
+      ForeignWorkloads foreign = new ForeignWorkloads(target.client(), difference);
+      foreign.requireNoTakeover(
+          DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers()));
+      foreign.requireNoRelease();
+    }
   }
 
   /**
@@ -117,6 +125,8 @@ final class Preconditions {
     RetainedVolumeCheck.check(difference.rendered(), difference.observed());
     RetainedVolumeCheck.checkRestart(difference);
     NodeRacks.of(target, difference.rendered().plan()).ifPresent(NodeRacks::requirePossible);
+    SaslPasswords.of(target.client(), difference.rendered().plan())
+        .ifPresent(SaslPasswords::require);
     SecurityPlan.of(difference.rendered().plan())
         .ifPresent(
             security ->

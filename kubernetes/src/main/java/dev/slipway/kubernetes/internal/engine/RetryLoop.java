@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Repeats a change after transient errors. Each attempt skips the steps that are already done. */
-final class RetryLoop {
+public final class RetryLoop {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /**
@@ -23,7 +23,7 @@ final class RetryLoop {
    * Returns the result of the first successful attempt. Other errors are thrown, and so is any
    * error after the time limit.
    */
-  static <T> T of(ProgressTracker tracker, Supplier<T> attempt) {
+  public static <T> T of(ProgressTracker tracker, Supplier<T> attempt) {
     int ports = PORTS;
     while (true) {
       try {

@@ -96,6 +96,7 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
       before.add(StartScript.SERVER_COMMAND);
     }
     RackLookup.label(workload).ifPresent(label -> before.add(0, RackLookup.commands(workload)));
+    Optional<String> guard = DataGuard.command(workload, "meta.properties");
     return new KafkaEntrypoint(
         workload,
         readsNodeAddress,
@@ -108,8 +109,13 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
                     readsNodeAddress
                         ? Optional.of(StartScript.persisting(first.config()))
                         : Optional.empty())
-            .or(() -> before.isEmpty() ? Optional.empty() : Optional.of(StartScript.plain()))
-            .map(script -> script.after(before)),
+            .or(
+                () ->
+                    before.isEmpty() && guard.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(StartScript.plain()))
+            .map(script -> script.after(before))
+            .map(script -> guard.map(script::beginningWith).orElse(script)),
         KafkaLogging.of(cluster.versionOf(workload.plan())));
   }
 

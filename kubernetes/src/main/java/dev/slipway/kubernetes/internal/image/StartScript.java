@@ -304,4 +304,9 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
             .orElse(SESSION_DEFAULT);
     return 2 * session / 1000 + 10;
   }
+
+  /** Returns a copy that runs a command before all others. */
+  StartScript beginningWith(String command) {
+    return new StartScript(command + "\n" + text, arguments, refusals);
+  }
 }

@@ -30,10 +30,12 @@ final class ZooKeeperEntrypoint implements ImageEntrypoint {
   private final String data;
   private final PodSpec pod;
   private final List<String> preparation;
+  private final Optional<String> guard;
 
   ZooKeeperEntrypoint(Workload workload) {
     this.preparation = workload.added().preparation();
     this.data = workload.folder();
+    this.guard = DataGuard.command(workload, "version-2");
     this.pod = workload.pod();
   }
 
@@ -61,6 +63,7 @@ final class ZooKeeperEntrypoint implements ImageEntrypoint {
         "bash",
         "-ec",
         Stream.of(
+                guard.stream().toList(),
                 List.of(
                     "mkdir -p " + data + " \"$ZOOCFGDIR\" \"$ZOO_LOG_DIR\"",
                     "cp " + file(ContainerLayout.SERVER_ID) + " " + data + "/myid",

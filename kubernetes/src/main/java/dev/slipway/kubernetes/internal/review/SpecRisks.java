@@ -8,6 +8,7 @@ import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
@@ -124,7 +125,9 @@ public final class SpecRisks {
                 return;
               }
               if (!authentications(listener).containsAll(authentications(former))
-                  || former.security().encrypts() != listener.security().encrypts()) {
+                  || !former.security().protocol().equals(listener.security().protocol())
+                  || former.security() instanceof ListenerSecurity.GivenSasl
+                      != listener.security() instanceof ListenerSecurity.GivenSasl) {
                 others.add(name + " gets another protocol");
               } else if (former.port() != listener.port()
                   || !exposure(deployed, name).equals(exposure(next, name))) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -126,6 +127,27 @@ public final class ClusterLease implements AutoCloseable {
       }
     }
     return waited;
+  }
+
+  /**
+   * Waits for the end of another holder's Lease, whatever its purpose, but no longer than it takes
+   * to expire if that holder was killed.
+   */
+  public void awaitExpiry(ProgressTracker tracker) {
+    other(resource().get())
+        .ifPresent(
+            other -> {
+              tracker.report("lease", "waiting for " + holder(other));
+              try {
+                resource()
+                    .waitUntilCondition(
+                        lease -> other(lease).isEmpty(),
+                        TimeLimit.millis(renewals.untilExpiry(other)),
+                        TimeUnit.MILLISECONDS);
+              } catch (KubernetesClientTimeoutException expired) {
+                LOG.debug("The Lease of {} has expired, or was renewed", cluster, expired);
+              }
+            });
   }
 
   private Optional<Lease> awaitEnd(Lease other, Duration atMost) {

@@ -14,41 +14,55 @@ import java.util.Optional;
  * @param replicationRate the data that a broker may send and receive per second while partitions
  *     move; empty for no limit
  * @param discardsDifferences true if a migration or its rollback goes on although the stores differ
+ * @param takesOver true if the deployment is part of a takeover
  */
 public record RolloutOptions(
     Duration keepOld,
     boolean discard,
     boolean holdsBeforeFinalizing,
     Optional<DataSize> replicationRate,
-    boolean discardsDifferences) {
+    boolean discardsDifferences,
+    boolean takesOver) {
   static final RolloutOptions PLAIN =
-      new RolloutOptions(Duration.ZERO, false, false, Optional.empty(), false);
+      new RolloutOptions(Duration.ZERO, false, false, Optional.empty(), false, false);
 
   /** Returns a copy that keeps removed exposures open for another time. */
   public RolloutOptions keepingOldFor(Duration other) {
     return new RolloutOptions(
-        other, discard, holdsBeforeFinalizing, replicationRate, discardsDifferences);
+        other, discard, holdsBeforeFinalizing, replicationRate, discardsDifferences, takesOver);
   }
 
   /** Returns a copy that deletes the empty volumes of removed brokers. */
   public RolloutOptions discarding() {
     return new RolloutOptions(
-        keepOld, true, holdsBeforeFinalizing, replicationRate, discardsDifferences);
+        keepOld, true, holdsBeforeFinalizing, replicationRate, discardsDifferences, takesOver);
   }
 
   /** Returns a copy that stops an upgrade before the steps that can't be undone. */
   public RolloutOptions holdingBeforeFinalizing() {
-    return new RolloutOptions(keepOld, discard, true, replicationRate, discardsDifferences);
+    return new RolloutOptions(
+        keepOld, discard, true, replicationRate, discardsDifferences, takesOver);
   }
 
   /** Returns a copy with another throttle for moving partitions. */
   public RolloutOptions moving(DataSize perSecond) {
     return new RolloutOptions(
-        keepOld, discard, holdsBeforeFinalizing, Optional.of(perSecond), discardsDifferences);
+        keepOld,
+        discard,
+        holdsBeforeFinalizing,
+        Optional.of(perSecond),
+        discardsDifferences,
+        takesOver);
   }
 
   /** Returns a copy that goes on although ZooKeeper and the controllers differ. */
   public RolloutOptions discardingDifferences() {
-    return new RolloutOptions(keepOld, discard, holdsBeforeFinalizing, replicationRate, true);
+    return new RolloutOptions(
+        keepOld, discard, holdsBeforeFinalizing, replicationRate, true, takesOver);
+  }
+
+  public RolloutOptions takingOver() {
+    return new RolloutOptions(
+        keepOld, discard, holdsBeforeFinalizing, replicationRate, discardsDifferences, true);
   }
 }

@@ -2,7 +2,9 @@
  * The context of one change of a cluster: options, requests, the time limit, and the Lease that
  * prevents simultaneous changes.
  */
-@API(status = API.Status.INTERNAL, consumers = "dev.slipway.strimzi.*")
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.bitnami.*", "dev.slipway.strimzi.*"})
 @NullMarked
 package dev.slipway.kubernetes.internal.session;
 

@@ -54,7 +54,7 @@ public final class ListenerPlanner {
             ListenerPlan.Audience.CLIENTS,
             protocols.of(ListenerProtocols.CLIENT)));
     listeners.add(
-        inside("internal", portOf(INTERNAL), ListenerPlan.Audience.BROKERS, protocols.ofNodes()));
+        inside("internal", portOf(INTERNAL), ListenerPlan.Audience.BROKERS, protocols.ofBrokers()));
     List<Integer> ports = externalPorts();
     List<ListenerSpec> external = inputs.spec().listeners();
     ListenerAllocator allocator = new ListenerAllocator(inputs, addresses);

@@ -39,6 +39,7 @@ public final class Checks {
     ListenerSecurityChecks.run(inputs, problems);
     SecurityChecks.run(inputs, listeners, problems);
     UserChecks.run(inputs, listeners, problems);
+    SaslChecks.run(inputs, problems);
     CipherSuiteChecks.run(inputs, listeners, problems);
     ReplicationChecks.run(inputs, brokers, problems);
     TopicChecks.run(inputs, problems);

@@ -83,6 +83,9 @@ public final class FeatureChecks {
         .ifPresent(
             monitoring ->
                 requested.add(new RequestedFeature(Feature.MONITORING, "monitoring", monitoring)));
+    spec.kafka()
+        .sasl()
+        .ifPresent(sasl -> requested.add(new RequestedFeature(Feature.SASL, "kafka.sasl", sasl)));
     inputs.nodes().forEach((role, nodes) -> node(requested, role.program(), nodes));
     if (spec.quorum() instanceof ExistingZooKeeper existing) {
       requested.add(

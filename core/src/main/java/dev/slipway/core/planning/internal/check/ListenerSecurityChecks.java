@@ -18,7 +18,7 @@ final class ListenerSecurityChecks {
   private ListenerSecurityChecks() {}
 
   static void run(PlanningContext inputs, ProblemList problems) {
-    if (inputs.security().isPresent()) {
+    if (inputs.security().isPresent() || inputs.sasl().isPresent()) {
       return;
     }
     String fix = "leave it out, and use secured(...)";

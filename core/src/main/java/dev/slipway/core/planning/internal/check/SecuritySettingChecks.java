@@ -3,16 +3,19 @@ package dev.slipway.core.planning.internal.check;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.quorum.ZooKeeperServerPlanner;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks for settings with which brokers refuse connections from each other, from ZooKeeper or from
@@ -80,20 +83,23 @@ public final class SecuritySettingChecks {
     // Not enough for several controllers: they connect to each other before they have loaded the
     // ACLs.
     boolean canAllowEveryone = inputs.controllers() <= 1;
+    List<String> principals = nodePrincipals();
     if (authorizer.equals(fitting)
         && value(kafka, "principal.builder.class").isEmpty()
         && !(canAllowEveryone && value(kafka, ALLOW_EVERYONE).equalsIgnoreCase("true"))
-        && Arrays.stream(value(kafka, SUPER_USERS).split(";", -1))
+        && !Arrays.stream(value(kafka, SUPER_USERS).split(";", -1))
             .map(String::strip)
-            .noneMatch(BROKER_PRINCIPAL::equals)) {
+            .toList()
+            .containsAll(principals)) {
       lockedOut(
           AUTHORIZER,
           authorizer,
-          BROKER_PRINCIPAL
+          String.join(" and ", principals)
               + " among "
               + SUPER_USERS
-              + ", the principal of brokers and Slipway on listeners without authentication",
-          "use setting(\"%s\", \"%s\")".formatted(SUPER_USERS, BROKER_PRINCIPAL)
+              + ", the principal of brokers and Slipway on listeners "
+              + (inputs.sasl().isEmpty() ? "without authentication" : "between nodes"),
+          "use setting(\"%s\", \"%s\")".formatted(SUPER_USERS, String.join(";", principals))
               + (canAllowEveryone ? " or setting(\"" + ALLOW_EVERYONE + "\", \"true\")" : ""));
     }
   }
@@ -243,6 +249,16 @@ public final class SecuritySettingChecks {
   private void lockedOut(String key, String value, String expectation, String fix) {
     problems.error(
         ProblemCode.SETTING_LOCKS_OUT, "kafka.settings[" + key + "]", value, expectation, fix);
+  }
+
+  private List<String> nodePrincipals() {
+    return Stream.of(
+            inputs.sasl().flatMap(SaslSpec::interBrokerUser),
+            inputs.sasl().flatMap(SaslSpec::controllerUser))
+        .limit(inputs.controllers() > 0 ? 2 : 1)
+        .map(user -> user.map(named -> "User:" + named.name()).orElse(BROKER_PRINCIPAL))
+        .distinct()
+        .toList();
   }
 
   private static boolean isTrue(Map<String, String> settings, String key) {

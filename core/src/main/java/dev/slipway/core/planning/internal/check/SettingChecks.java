@@ -6,6 +6,7 @@ import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.quorum.Quorum;
 import dev.slipway.core.planning.internal.setting.RemovedSettings;
 import dev.slipway.core.planning.internal.setting.ReservedSettings;
+import dev.slipway.core.planning.internal.setting.SaslSettings;
 import dev.slipway.core.planning.internal.setting.SecuritySettings;
 import dev.slipway.core.planning.internal.setting.ZooKeeperTlsSettings;
 import dev.slipway.core.problem.ProblemCode;
@@ -53,7 +54,8 @@ public final class SettingChecks {
             quorum
                 .instead(key)
                 .or(() -> ReservedSettings.insteadForBroker(key))
-                .or(() -> inputs.security().flatMap(security -> SecuritySettings.instead(key)));
+                .or(() -> inputs.security().flatMap(security -> SecuritySettings.instead(key)))
+                .or(() -> inputs.sasl().flatMap(sasl -> SaslSettings.instead(key)));
     inputs
         .kraft()
         .ifPresent(

@@ -5,12 +5,14 @@ import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;
+import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Chooses the security protocol of each listener. */
@@ -29,15 +31,30 @@ public record ListenerProtocols(PlanningContext inputs) {
             : "/etc/slipway-tls");
   }
 
-  /** Returns the protocol of the regular listeners for brokers and controllers. */
-  public ListenerSecurity ofNodes() {
-    return SecurityStage.of(inputs).requiresTls() ? mutualTls() : new ListenerSecurity.Plaintext();
+  /** Returns the protocol of the regular listener between brokers. */
+  public ListenerSecurity ofBrokers() {
+    return ofNodes(sasl -> sasl.interBrokerUser().isPresent());
+  }
+
+  /** Returns the protocol of the regular listener of controllers. */
+  public ListenerSecurity ofControllers() {
+    return ofNodes(sasl -> sasl.controllerUser().isPresent());
+  }
+
+  private ListenerSecurity ofNodes(Predicate<SaslSpec> hasSasl) {
+    return SecurityStage.of(inputs).requiresTls() ? mutualTls() : withoutTls(hasSasl);
+  }
+
+  private ListenerSecurity withoutTls(Predicate<SaslSpec> hasSasl) {
+    return inputs.sasl().filter(hasSasl).isPresent()
+        ? new ListenerSecurity.GivenSasl()
+        : new ListenerSecurity.Plaintext();
   }
 
   /** Returns the protocol of a listener for clients. */
   public ListenerSecurity of(String name) {
     if (inputs.security().isEmpty()) {
-      return new ListenerSecurity.Plaintext();
+      return withoutTls(sasl -> sasl.listeners().contains(name));
     }
     ListenerSecuritySpec listener = inputs.security().get().listener(name);
     boolean inMesh = name.equals(CLIENT) && inputs.mesh().isPresent();

@@ -19,6 +19,7 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.model.PrometheusSpec;
+import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.CompanionPlan;
@@ -67,6 +68,11 @@ public record PlanningContext(
         facts.ignored().contains(Feature.SECURITY) ? Optional.empty() : spec.security(),
         mesh,
         mesh.map(MeshSpec::rules));
+  }
+
+  /** Returns the specified SASL; empty if the target ignores it. */
+  public Optional<SaslSpec> sasl() {
+    return spec.kafka().sasl().filter(sasl -> !facts.ignored().contains(Feature.SASL));
   }
 
   /** Returns the ports to expose to external clients, other than the brokers' listeners. */

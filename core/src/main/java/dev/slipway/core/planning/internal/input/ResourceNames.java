@@ -59,7 +59,7 @@ public final class ResourceNames {
    * exposures, whose Service remains until the address of the load balancer is advertised.
    */
   public String loadBalancer(int broker, String listener) {
-    return externalService(broker, listener) + "-lb";
+    return externalService(broker, listener) + layout(NodeRole.BROKER).loadBalancerSuffix();
   }
 
   public String sharedService(String listener) {

@@ -23,6 +23,7 @@ import dev.slipway.core.planning.internal.input.SecurityStage;
 import dev.slipway.core.planning.internal.setting.AdjustedDefaults;
 import dev.slipway.core.planning.internal.setting.ConfigBuilder;
 import dev.slipway.core.planning.internal.setting.ReservedSettings;
+import dev.slipway.core.planning.internal.setting.SaslSettings;
 import dev.slipway.core.planning.internal.setting.SecuritySettings;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -101,6 +102,7 @@ public final class KraftQuorum implements Quorum {
         .topology("listeners", listeners(voter), "listen address of the controller")
         .topology("listener.security.protocol.map", protocols(), SecuritySettings.reason(inputs));
     SecuritySettings.add(config, inputs, List.of());
+    SaslSettings.add(config, inputs, List.of());
     configure(config);
     further.accept(config);
     // Controllers use their own settings for new topics and for authorization.
@@ -160,7 +162,7 @@ public final class KraftQuorum implements Quorum {
             name ->
                 name
                     + ":"
-                    + (name.equals(LISTENER) ? protocols.ofNodes() : protocols.mutualTls())
+                    + (name.equals(LISTENER) ? protocols.ofControllers() : protocols.mutualTls())
                         .protocol())
         .collect(Collectors.joining(","));
   }

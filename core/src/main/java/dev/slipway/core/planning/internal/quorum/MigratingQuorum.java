@@ -51,7 +51,7 @@ public final class MigratingQuorum implements Quorum {
     if (phase == Phase.FINALIZATION) {
       return;
     }
-    String protocol = new ListenerProtocols(after).ofNodes().protocol();
+    ListenerProtocols protocols = new ListenerProtocols(after);
     zookeeper.configure(controller);
     Map<String, String> ofZooKeeper = new TreeMap<>(before.spec().kafka().settings());
     ofZooKeeper.keySet().removeIf(key -> !ReservedSettings.isOfZooKeeper(key));
@@ -60,7 +60,10 @@ public final class MigratingQuorum implements Quorum {
         .topology("inter.broker.listener.name", "INTERNAL", REASON)
         .topology(
             "listener.security.protocol.map",
-            "CONTROLLER:" + protocol + ",INTERNAL:" + protocol,
+            "CONTROLLER:"
+                + protocols.ofControllers().protocol()
+                + ",INTERNAL:"
+                + protocols.ofBrokers().protocol(),
             REASON)
         .user(ofZooKeeper);
   }

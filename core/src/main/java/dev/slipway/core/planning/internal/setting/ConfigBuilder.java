@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -15,6 +16,8 @@ import java.util.TreeMap;
  * replace settings that the topology requires.
  */
 public final class ConfigBuilder {
+  private static final String PROVIDERS = "config.providers";
+
   /** The capacity for the usual number of broker settings. */
   private static final int INITIAL_CAPACITY = 64;
 
@@ -52,5 +55,26 @@ public final class ConfigBuilder {
 
   public List<PlannedSetting> settings() {
     return new ArrayList<>(settings.values());
+  }
+
+  /**
+   * Adds a configuration provider (KIP-887) that reads environment variables, after those of the
+   * user and those that were added before.
+   *
+   * @param pattern the regular expression of the variables that it may read
+   */
+  public ConfigBuilder variables(
+      String provider, String pattern, Map<String, String> userSettings, String reason) {
+    String prefix = PROVIDERS + "." + provider;
+    String before =
+        Optional.ofNullable(settings.get(PROVIDERS))
+            .map(PlannedSetting::value)
+            .orElseGet(() -> userSettings.getOrDefault(PROVIDERS, ""));
+    return topology(PROVIDERS, before.isBlank() ? provider : before + "," + provider, reason)
+        .topology(
+            prefix + ".class",
+            "org.apache.kafka.common.config.provider.EnvVarConfigProvider",
+            reason)
+        .topology(prefix + ".param.allowlist.pattern", pattern, reason);
   }
 }

@@ -1,7 +1,9 @@
 package dev.slipway.core.planning.internal.setting;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -14,6 +16,8 @@ import dev.slipway.core.planning.internal.input.SecurityStage;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings with which brokers and controllers use TLS, and authenticate and authorize clients.
@@ -44,7 +48,10 @@ public final class SecuritySettings {
 
   /** Returns the reason for the security protocols of the listeners. */
   public static String reason(PlanningContext inputs) {
-    return inputs.security().isPresent() ? "the cluster is secured" : "all listeners are PLAINTEXT";
+    if (inputs.security().isPresent()) {
+      return "the cluster is secured";
+    }
+    return inputs.sasl().isPresent() ? SaslSettings.REASON : "all listeners are PLAINTEXT";
   }
 
   /**
@@ -57,7 +64,17 @@ public final class SecuritySettings {
       return;
     }
     MutualTls tls = new ListenerProtocols(inputs).mutualTls();
-    String anonymous = SecurityStage.of(inputs).requiresTls() ? "" : ";User:" + UserPlan.ANONYMOUS;
+    String withoutTls =
+        SecurityStage.of(inputs).requiresTls()
+            ? ""
+            : Stream.concat(
+                    Stream.of(UserPlan.ANONYMOUS),
+                    inputs.sasl().stream()
+                        .flatMap(sasl -> new SaslUsers(sasl).all().stream())
+                        .map(SaslUser::name))
+                .distinct()
+                .map(user -> ";User:" + user)
+                .collect(Collectors.joining());
     node.topology("ssl.keystore.type", "PEM", TLS)
         .topology("ssl.keystore.location", tls.certificate(MutualTls.NODES), TLS)
         .topology("ssl.truststore.type", "PEM", TLS)
@@ -74,7 +91,7 @@ public final class SecuritySettings {
             PERMISSIONS)
         .topology(
             "super.users",
-            "User:" + MutualTls.ADMIN + ";User:" + MutualTls.NODES + anonymous,
+            "User:" + MutualTls.ADMIN + ";User:" + MutualTls.NODES + withoutTls,
             PERMISSIONS);
     listeners.stream()
         .filter(listener -> listener.audience() != Audience.BROKERS)

@@ -1,4 +1,7 @@
-package dev.slipway.verify.existing;
+package dev.slipway.verify.internal.source;
+
+import static dev.slipway.verify.internal.source.Literals.entries;
+import static dev.slipway.verify.internal.source.Literals.literal;
 
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
@@ -6,14 +9,15 @@ import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
+import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,24 +27,37 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Prints a specification of {@link ClusterReader} as Java source. Long parts go into nested
+ * Prints a specification of {@code ClusterReader} as Java source. Long parts go into nested
  * classes, since the code of a method and the constants of a class are limited. An instance is for
  * one run.
  */
-final class JavaSource {
+public final class JavaSource {
   private static final int MOST_LINES = 200;
   private static final Pattern CLASS_NAME =
       Pattern.compile("(?:([a-z][\\w]*(?:\\.[a-z][\\w]*)*)\\.)?([A-Z]\\w*)");
 
   private final ClusterSpec spec;
+  private final Map<String, String> exposures;
   private final List<String> nestedClasses = new ArrayList<>();
   private final Set<String> types = new TreeSet<>(Set.of("ClusterSpec"));
 
-  JavaSource(ClusterSpec spec) {
-    this.spec = spec;
+  /** Creates the source of a specification without external listeners. */
+  public JavaSource(ClusterSpec spec) {
+    this(spec, Map.of());
   }
 
-  String of(String className) {
+  /**
+   * Creates the source of a specification.
+   *
+   * @param exposures the call of a method of {@code Exposures} for each external listener, by its
+   *     name
+   */
+  public JavaSource(ClusterSpec spec, Map<String, String> exposures) {
+    this.spec = spec;
+    this.exposures = exposures;
+  }
+
+  public String of(String className) {
     Matcher name = CLASS_NAME.matcher(className);
     if (!name.matches()) {
       throw new IllegalArgumentException(
@@ -53,6 +70,8 @@ final class JavaSource {
             + "\n.kafka("
             + lambda("KafkaSpec", "kafka", kafka())
             + ")"
+            + listeners()
+            + namespaces()
             + spec.security()
                 .map(
                     security ->
@@ -68,7 +87,11 @@ final class JavaSource {
             : "")
         + types.stream()
             .map(type -> "import dev.slipway.core.model." + type + ";\n")
-            .collect(Collectors.joining("", "\n", "\n"))
+            .collect(
+                Collectors.joining(
+                    "",
+                    "\n",
+                    exposures.isEmpty() ? "\n" : "import dev.slipway.exposure.Exposures;\n\n"))
         + "public final class "
         + name.group(2)
         + " {\n"
@@ -90,9 +113,53 @@ final class JavaSource {
           + literal(zookeeper.chroot())
           + "))";
     }
-    return spec.quorum() instanceof KraftSpec kraft
-        ? ".kraft(" + kraft.controllers() + ")"
-        : ".kraft()";
+    if (spec.quorum() instanceof ZooKeeperSpec servers) {
+      List<String> calls =
+          new ArrayList<>(
+              List.of(
+                  "servers(" + servers.servers() + ")",
+                  "version(" + literal(servers.version()) + ")"));
+      if (!servers.chroot().isEmpty()) {
+        calls.add("chroot(" + literal(servers.chroot()) + ")");
+      }
+      calls.addAll(new NodeSource(types).of(servers));
+      return ".zookeeper(" + lambda("ZooKeeperSpec", "zookeeper", calls) + ")";
+    }
+    if (spec.quorum() instanceof KraftSpec kraft) {
+      List<String> calls = new ArrayList<>(List.of("controllers(" + kraft.controllers() + ")"));
+      calls.addAll(new NodeSource(types).of(kraft));
+      return ".kraft("
+          + (calls.size() == 1 ? kraft.controllers() : lambda("KraftSpec", "kraft", calls))
+          + ")";
+    }
+    return ".kraft()";
+  }
+
+  private String listeners() {
+    return spec.listeners().stream()
+        .map(
+            listener ->
+                "\n.listener(listener -> listener.name("
+                    + literal(listener.name())
+                    + ")"
+                    + (listener.port().isPresent()
+                        ? ".port(" + listener.port().getAsInt() + ")"
+                        : "")
+                    + ".exposure(Exposures."
+                    + exposures.get(listener.name())
+                    + "))")
+        .collect(Collectors.joining());
+  }
+
+  private String namespaces() {
+    NamespacesSpec namespaces = spec.namespaces();
+    return namespaces.existing()
+        ? "\n.inExistingNamespaces("
+            + literal(namespaces.zookeeper())
+            + ", "
+            + literal(namespaces.kafka())
+            + ")"
+        : "";
   }
 
   private List<String> kafka() {
@@ -101,8 +168,15 @@ final class JavaSource {
         new ArrayList<>(
             List.of(
                 "brokers(" + kafka.brokers() + ")", "version(" + literal(kafka.version()) + ")"));
-    kafka.layout().firstId().ifPresent(id -> calls.add("firstId(" + id + ")"));
-    calls.addAll(entries("setting", kafka.settings()));
+    if (kafka.clientPort() != KafkaSpec.DEFAULT_CLIENT_PORT) {
+      calls.add("clientPort(" + kafka.clientPort() + ")");
+    }
+    if (kafka.internalPort() != KafkaSpec.DEFAULT_INTERNAL_PORT) {
+      calls.add("internalPort(" + kafka.internalPort() + ")");
+    }
+    kafka.rackLabel().ifPresent(label -> calls.add("rackLabel(" + literal(label) + ")"));
+    kafka.sasl().ifPresent(sasl -> calls.add(new NodeSource(types).of(sasl)));
+    calls.addAll(new NodeSource(types).of(kafka));
     for (TopicSpec topic : kafka.topics()) {
       List<String> options = new ArrayList<>(List.of("partitions(" + topic.partitions() + ")"));
       topic.replicas().ifPresent(replicas -> options.add("replicas(" + replicas + ")"));
@@ -198,14 +272,6 @@ final class JavaSource {
     return "QuotaSpec.DEFAULT";
   }
 
-  private static List<String> entries(String method, Map<String, String> entries) {
-    return entries.entrySet().stream()
-        .map(
-            entry ->
-                method + "(" + literal(entry.getKey()) + ", " + literal(entry.getValue()) + ")")
-        .toList();
-  }
-
   private static String chain(String builder, List<String> calls) {
     return builder + " -> " + builder + "." + String.join(".", calls);
   }
@@ -255,25 +321,5 @@ final class JavaSource {
                 .indent(2)
             + "}");
     return name + ".addTo(" + builder + ");\n";
-  }
-
-  /**
-   * Returns a string literal in ASCII. The compiler would take a Unicode escape of a line break for
-   * one.
-   */
-  private static String literal(String text) {
-    StringBuilder literal = new StringBuilder("\"");
-    for (int i = 0; i < text.length(); i++) {
-      char character = text.charAt(i);
-      if (character == '"' || character == '\\') {
-        literal.append('\\').append(character);
-      } else if (character < ' ' || character > '~') {
-        literal.append(
-            String.format(Locale.ROOT, character < ' ' ? "\\%03o" : "\\u%04x", (int) character));
-      } else {
-        literal.append(character);
-      }
-    }
-    return literal.append('"').toString();
   }
 }

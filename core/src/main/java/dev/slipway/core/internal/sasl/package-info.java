@@ -1,0 +1,9 @@
+/** The users of listeners with SASL and existing passwords. */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.bitnami.*", "dev.slipway.kubernetes.*", "dev.slipway.verify.*"})
+@NullMarked
+package dev.slipway.core.internal.sasl;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,119 @@
+package dev.slipway.core.model;
+
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.style.SpecStyle;
+import java.util.List;
+import java.util.Optional;
+import org.immutables.value.Value;
+
+/**
+ * Listeners with the protocol SASL_PLAINTEXT and with passwords from an existing Secret, as
+ * clusters of other tools have them. Slipway neither creates nor changes passwords or SCRAM
+ * credentials. Nodes read the Secret when they start.
+ *
+ * <p>A {@link SecuritySpec} replaces these on all listeners. They then only apply between the nodes
+ * while a running cluster is secured, and again if its security is removed.
+ */
+@Value.Immutable
+@SpecStyle
+@JsonDeserialize(as = ImmutableSaslSpec.class)
+public abstract class SaslSpec {
+  SaslSpec() {}
+
+  /** The name of the Secret with the passwords, in the namespace of the brokers. */
+  @Format(TextFormat.OBJECT_NAME) public abstract String source();
+
+  /** The mechanisms that brokers accept. */
+  public abstract List<SaslMechanism> mechanisms();
+
+  /**
+   * The names of the listeners at which clients authenticate: {@code client}, and those for
+   * external clients. If unspecified, none.
+   */
+  @Format(TextFormat.LISTENER_NAME) public abstract List<String> listeners();
+
+  /**
+   * The users that authenticate with PLAIN. Slipway verifies the listeners for clients as the first
+   * one. If unspecified, none.
+   */
+  public abstract List<SaslUser> users();
+
+  /**
+   * The user as which brokers and Slipway connect to the listener INTERNAL. If unspecified, that
+   * listener uses PLAINTEXT.
+   */
+  public abstract Optional<SaslUser> interBrokerUser();
+
+  /** The mechanism of {@link #interBrokerUser()}. If unspecified, PLAIN. */
+  @Value.Default
+  public SaslMechanism interBrokerMechanism() {
+    return SaslMechanism.PLAIN;
+  }
+
+  /**
+   * The user as which nodes and Slipway connect to KRaft controllers, with PLAIN. If unspecified,
+   * their listener uses PLAINTEXT.
+   */
+  public abstract Optional<SaslUser> controllerUser();
+
+  @Value.Check
+  SaslSpec check() {
+    Require.text("sasl.source", source());
+    return SpecAttribute.normalize(this, ImmutableSaslSpec.builder());
+  }
+
+  /** Returns a new builder. */
+  public static Builder builder() {
+    return ImmutableSaslSpec.builder();
+  }
+
+  /**
+   * Returns a builder that starts with the content of this value. Attributes that are set replace
+   * the existing ones. Elements of lists are added.
+   */
+  @CheckReturnValue
+  public Builder toBuilder() {
+    return CopyBuilder.of(this, builder());
+  }
+
+  @Override
+  public String toString() {
+    return SpecPrinter.of("SaslSpec")
+        .value("source", source())
+        .list("mechanisms", mechanisms())
+        .list("listeners", listeners())
+        .list("users", users().stream().map(SaslUser::name).toList())
+        .optional("interBrokerUser", interBrokerUser().map(SaslUser::name))
+        .unless(SaslMechanism.PLAIN, "interBrokerMechanism", interBrokerMechanism())
+        .optional("controllerUser", controllerUser().map(SaslUser::name))
+        .toString();
+  }
+
+  /** Builds {@link SaslSpec}. */
+  public interface Builder {
+    /** Sets {@link SaslSpec#source()}. */
+    Builder source(String secretName);
+
+    /** Adds an element to {@link SaslSpec#mechanisms()}. */
+    Builder mechanism(SaslMechanism mechanism);
+
+    /** Adds an element to {@link SaslSpec#listeners()}. */
+    Builder listener(String name);
+
+    /** Adds an element to {@link SaslSpec#users()}. */
+    Builder user(SaslUser user);
+
+    /** Sets {@link SaslSpec#interBrokerUser()}. */
+    Builder interBrokerUser(SaslUser user);
+
+    /** Sets {@link SaslSpec#interBrokerMechanism()}. */
+    Builder interBrokerMechanism(SaslMechanism mechanism);
+
+    /** Sets {@link SaslSpec#controllerUser()}. */
+    Builder controllerUser(SaslUser user);
+
+    /** Builds the value. */
+    @CheckReturnValue
+    SaslSpec build();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.slipway.kubernetes.internal.restart;
+
+import dev.slipway.core.plan.NodePlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Replaces pods of Slipway by those of another tool's StatefulSet, under the conditions of a
+ * rolling restart. The new pods lack the label by which deployments watch them, and are ready
+ * before their replicas are in sync.
+ */
+public record HandBack(
+    KubernetesClient client,
+    KubernetesAccess access,
+    ProgressTracker tracker,
+    Runnable leaseCheck) {
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+
+  /** Replaces the pods that Slipway has created, and waits until all pods are ready. */
+  public void run(WorkloadPlan workload) {
+    // Such a pod may be the reason for the way back. It would block the others.
+    List<NodePlan> failed =
+        own(workload).stream().filter(node -> !serves(workload, node.name())).toList();
+    failed.forEach(node -> delete(workload, node));
+    workload.nodes().forEach(node -> awaitReady(workload, node));
+    List<NodePlan> serving = own(workload);
+    if (serving.isEmpty()) {
+      return;
+    }
+    try (RestartPolicy policy =
+        RestartPolicy.of(workload, access, name -> serves(workload, name))) {
+      workload.nodes().forEach(node -> awaitReplicas(workload, node));
+      new SequentialRestart(access.plan().name(), tracker)
+          .restartAll(
+              serving,
+              policy,
+              () -> {},
+              node -> {
+                delete(workload, node);
+                awaitReady(workload, node);
+                awaitReplicas(workload, node);
+                tracker.reach(node.name());
+              });
+    }
+  }
+
+  private PodResource pod(WorkloadPlan workload, String name) {
+    return client.pods().inNamespace(workload.identity().namespace()).withName(name);
+  }
+
+  private List<NodePlan> own(WorkloadPlan workload) {
+    return workload.nodes().stream()
+        .filter(
+            node ->
+                Optional.ofNullable(pod(workload, node.name()).get())
+                    .filter(
+                        pod -> pod.getMetadata().getAnnotations().containsKey(Labels.NODE_HASHES))
+                    .isPresent())
+        .toList();
+  }
+
+  private boolean serves(WorkloadPlan workload, String name) {
+    return Optional.ofNullable(pod(workload, name).get()).filter(PodHealth::isReady).isPresent();
+  }
+
+  private void delete(WorkloadPlan workload, NodePlan node) {
+    leaseCheck.run();
+    tracker.report("restart", node.name());
+    pod(workload, node.name()).delete();
+  }
+
+  private void awaitReady(WorkloadPlan workload, NodePlan node) {
+    PodResource pod = pod(workload, node.name());
+    try {
+      pod.waitUntilCondition(
+          there -> there != null && PodHealth.isReady(there),
+          TimeLimit.millis(tracker.left()),
+          TimeUnit.MILLISECONDS);
+    } catch (KubernetesClientTimeoutException e) {
+      throw stuck(
+          node,
+          Optional.ofNullable(pod.get())
+              .flatMap(PodHealth::of)
+              .map(PodHealth::reason)
+              .orElse("it has no pod"));
+    }
+  }
+
+  private void awaitReplicas(WorkloadPlan workload, NodePlan node) {
+    if (workload.role() != NodeRole.BROKER) {
+      return;
+    }
+    Optional<ClusterAdmin.Backlog> backlog = Optional.empty();
+    try (ClusterAdmin admin = access.admin()) {
+      long fewestBytes = Long.MAX_VALUE;
+      do {
+        try {
+          backlog = admin.backlog(node.id());
+        } catch (IllegalStateException e) {
+          tracker.report("await", node.name() + ": " + e.getMessage());
+        }
+        if (backlog.filter(left -> left.replicas() == 0).isPresent()) {
+          return;
+        }
+        if (backlog.isPresent() && backlog.get().bytes() < fewestBytes) {
+          fewestBytes = backlog.get().bytes();
+          tracker.beginAnew();
+        }
+      } while (tracker.sleep(INTERVAL));
+    }
+    throw stuck(node, backlog.map(Object::toString).orElse("it isn't registered"));
+  }
+
+  private NotReadyException stuck(NodePlan node, String reason) {
+    return new NotReadyException(
+        FailureCode.NODES_NOT_READY,
+        "Cluster '%s': %s does not serve within %s s: %s\n  fix: roll back again to continue"
+            .formatted(access.plan().name(), node.name(), tracker.limit().toSeconds(), reason),
+        List.of());
+  }
+}
