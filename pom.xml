@@ -29,6 +29,7 @@
     <module>kubernetes</module>
     <module>k3s</module>
     <module>strimzi</module>
+    <module>bitnami</module>
     <module>verify</module>
     <module>tls</module>
     <module>page</module>

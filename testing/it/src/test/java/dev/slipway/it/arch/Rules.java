@@ -57,6 +57,7 @@ final class Rules {
               Map.entry("monitoring", List.of("core", "kubernetes")),
               Map.entry("k3s", List.of("core", "kubernetes")),
               Map.entry("strimzi", List.of("core", "exposure", "kubernetes", "verify")),
+              Map.entry("bitnami", List.of("core", "exposure", "kubernetes", "verify")),
               Map.entry("connect", List.of("core", "embedded", "testkit")),
               Map.entry("registry", List.of("core", "embedded", "testkit")),
               Map.entry("testkit", List.of("core", "dsl", "verify")),

@@ -141,6 +141,7 @@ class DurationsTest {
             "ProbeResult.passed",
             "ReplicaAdmin.place",
             // Use TimeLimit and the limits of verify too.
+            "BitnamiRelease.readyWithin",
             "StrimziDeployment.verify",
             "StrimziTarget.readyWithin",
             "TestClient.within",

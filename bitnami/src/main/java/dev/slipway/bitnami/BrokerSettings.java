@@ -1,0 +1,46 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.core.model.Secrets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+
+/**
+ * The settings of a running broker.
+ *
+ * @param configured those in its file or set for all brokers; with {@link Secrets#MASK} if Kafka
+ *     doesn't return the value
+ * @param inForce all that have a value, including Kafka's defaults
+ */
+record BrokerSettings(Map<String, String> configured, Map<String, String> inForce) {
+  /** The settings for single brokers are left out: they stay in the metadata, and in force. */
+  private static final Set<ConfigEntry.ConfigSource> SOURCES =
+      Set.of(
+          ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG,
+          ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+
+  static BrokerSettings of(Config config) {
+    Map<String, String> configured = new TreeMap<>();
+    Map<String, String> inForce = new TreeMap<>();
+    for (ConfigEntry entry : config.entries()) {
+      Optional.ofNullable(entry.value()).ifPresent(value -> inForce.put(entry.name(), value));
+      entry.synonyms().stream()
+          .filter(
+              synonym -> synonym.name().equals(entry.name()) && SOURCES.contains(synonym.source()))
+          .findFirst()
+          .ifPresent(
+              synonym ->
+                  configured.put(
+                      entry.name(), Objects.requireNonNullElse(synonym.value(), Secrets.MASK)));
+    }
+    return new BrokerSettings(configured, inForce);
+  }
+
+  String value(String key) {
+    return inForce.getOrDefault(key, "");
+  }
+}

@@ -1,0 +1,255 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PagedList;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretProjection;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One StatefulSet of a chart, with the objects that belong to its nodes.
+ *
+ * @param pods the existing pods, by name
+ * @param claims the existing claims of the volume template, by the name of their pod
+ * @param settings the settings of Kafka in the ConfigMap and in variables, with the chart's
+ *     placeholders
+ */
+record ChartNodes(
+    StatefulSet set,
+    Map<String, Pod> pods,
+    Map<String, PersistentVolumeClaim> claims,
+    Map<String, String> settings) {
+  static final String SETTINGS_FILE = "server.properties";
+
+  /** The beginning of the variables from which the image makes settings. */
+  static final String SETTING_VARIABLE = "KAFKA_CFG_";
+
+  /** A key of a Secret. */
+  record SecretKey(String secret, String key) {}
+
+  static ChartNodes read(KubernetesClient client, StatefulSet set) {
+    String namespace = set.getMetadata().getNamespace();
+    Map<String, String> selector = set.getSpec().getSelector().getMatchLabels();
+    Map<String, Pod> pods = new TreeMap<>();
+    PagedList.of(client.pods().inNamespace(namespace).withLabels(selector))
+        .forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
+    ChartNodes nodes = new ChartNodes(set, pods, new TreeMap<>(), new TreeMap<>());
+    for (String pod : nodes.names()) {
+      Optional.ofNullable(
+              client
+                  .persistentVolumeClaims()
+                  .inNamespace(namespace)
+                  .withName(PodNames.DATA_CLAIM + pod)
+                  .get())
+          .ifPresent(claim -> nodes.claims.put(pod, claim));
+    }
+    nodes
+        .configMaps()
+        .flatMap(
+            name ->
+                Stream.ofNullable(client.configMaps().inNamespace(namespace).withName(name).get()))
+        .forEach(
+            map ->
+                nodes.settings.putAll(properties(map.getData().getOrDefault(SETTINGS_FILE, ""))));
+    for (EnvVar variable : nodes.container().getEnv()) {
+      if (variable.getName().startsWith(SETTING_VARIABLE) && variable.getValue() != null) {
+        nodes.settings.put(
+            variable
+                .getName()
+                .substring(SETTING_VARIABLE.length())
+                .toLowerCase(Locale.ROOT)
+                .replace('_', '.'),
+            variable.getValue());
+      }
+    }
+    nodes
+        .variable("KAFKA_INTER_BROKER_LISTENER_NAME")
+        .ifPresent(name -> nodes.settings.put("inter.broker.listener.name", name));
+    return nodes;
+  }
+
+  static Map<String, String> properties(String text) {
+    Properties properties = new Properties();
+    try {
+      properties.load(new StringReader(text));
+    } catch (IOException | IllegalArgumentException malformed) {
+      // Kafka can't have started with this file. The missing listeners are reported.
+      properties.clear();
+    }
+    return properties.stringPropertyNames().stream()
+        .collect(Collectors.toMap(key -> key, key -> properties.getProperty(key).strip()));
+  }
+
+  String name() {
+    return set.getMetadata().getName();
+  }
+
+  String namespace() {
+    return set.getMetadata().getNamespace();
+  }
+
+  String place() {
+    return Ownership.named(set);
+  }
+
+  int count() {
+    return set.getSpec().getReplicas();
+  }
+
+  /** Returns the names of the pods, in the order of their ordinals. */
+  List<String> names() {
+    return IntStream.range(0, count()).mapToObj(ordinal -> name() + "-" + ordinal).toList();
+  }
+
+  io.fabric8.kubernetes.api.model.PodSpec template() {
+    return set.getSpec().getTemplate().getSpec();
+  }
+
+  Container container() {
+    return template().getContainers().get(0);
+  }
+
+  Stream<String> configMaps() {
+    return template().getVolumes().stream()
+        .flatMap(volume -> Stream.ofNullable(volume.getConfigMap()))
+        .map(ConfigMapVolumeSource::getName);
+  }
+
+  String setting(String key) {
+    return settings.getOrDefault(key, "");
+  }
+
+  boolean hasRole(String role) {
+    return setting("process.roles").contains(role);
+  }
+
+  /** Checks whether a Service leads to these pods, or to one of them. */
+  boolean isSelectedBy(Service service) {
+    Map<String, String> selector = new HashMap<>(service.getSpec().getSelector());
+    String pod = selector.remove(ExternalAccess.POD_NAME);
+    return service.getMetadata().getNamespace().equals(namespace())
+        && (pod == null ? !selector.isEmpty() : names().contains(pod))
+        && set.getSpec()
+            .getTemplate()
+            .getMetadata()
+            .getLabels()
+            .entrySet()
+            .containsAll(selector.entrySet());
+  }
+
+  /** Returns the name of the container's port with a number. */
+  Optional<String> portName(int number) {
+    return container().getPorts().stream()
+        .filter(port -> port.getContainerPort() == number)
+        .flatMap(port -> Stream.ofNullable(port.getName()))
+        .findFirst();
+  }
+
+  /** Returns the version in the tag of the image, or else in the labels. */
+  Optional<String> version() {
+    String image = container().getImage().replaceFirst("@.*", "");
+    return Stream.of(
+            image.substring(image.lastIndexOf(':') + 1),
+            set.getMetadata().getLabels().getOrDefault(Labels.VERSION, ""))
+        .filter(text -> text.matches("\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}(-.*)?"))
+        .map(text -> text.replaceFirst("-.*", ""))
+        .findFirst();
+  }
+
+  /** Returns the text of a variable of the server, or else of an init container. */
+  Optional<String> variable(String name) {
+    return containers()
+        .flatMap(container -> variable(container, name))
+        .flatMap(variable -> Stream.ofNullable(variable.getValue()))
+        .filter(text -> !text.isEmpty())
+        .findFirst();
+  }
+
+  /** Returns the source of a variable that comes from a Secret, directly or by a mounted file. */
+  Optional<SecretKey> secretOf(String name) {
+    return containers()
+        .flatMap(
+            container ->
+                Stream.concat(
+                    variable(container, name)
+                        .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
+                        .flatMap(source -> Stream.ofNullable(source.getSecretKeyRef()))
+                        .map(key -> new SecretKey(key.getName(), key.getKey())),
+                    variable(container, name + "_FILE")
+                        .flatMap(
+                            variable -> mounted(container, String.valueOf(variable.getValue())))))
+        .findFirst();
+  }
+
+  private Stream<SecretKey> mounted(Container container, String path) {
+    int slash = path.lastIndexOf('/');
+    return container.getVolumeMounts().stream()
+        .filter(mount -> slash > 0 && mount.getMountPath().equals(path.substring(0, slash)))
+        .flatMap(
+            mount ->
+                template().getVolumes().stream()
+                    .filter(volume -> volume.getName().equals(mount.getName())))
+        .flatMap(volume -> secrets(volume).stream().limit(1))
+        .map(secret -> new SecretKey(secret, path.substring(slash + 1)));
+  }
+
+  /** Returns the names of the Secrets in a volume. */
+  static List<String> secrets(Volume volume) {
+    return Stream.concat(
+            Stream.ofNullable(volume.getSecret()).map(SecretVolumeSource::getSecretName),
+            Stream.ofNullable(volume.getProjected())
+                .flatMap(projected -> projected.getSources().stream())
+                .flatMap(source -> Stream.ofNullable(source.getSecret()))
+                .map(SecretProjection::getName))
+        .toList();
+  }
+
+  private Stream<Container> containers() {
+    return Stream.concat(Stream.of(container()), template().getInitContainers().stream());
+  }
+
+  private static Stream<EnvVar> variable(Container container, String name) {
+    return container.getEnv().stream().filter(variable -> variable.getName().equals(name));
+  }
+
+  /** Returns the texts of a Secret beside the nodes; none if it is missing. */
+  Map<String, String> secret(KubernetesClient client, String name) {
+    Map<String, String> texts = new HashMap<>();
+    Optional.ofNullable(client.secrets().inNamespace(namespace()).withName(name).get())
+        .ifPresent(
+            secret ->
+                secret
+                    .getData()
+                    .forEach(
+                        (key, value) ->
+                            texts.put(
+                                key,
+                                new String(
+                                    Base64.getDecoder().decode(value), StandardCharsets.UTF_8))));
+    return texts;
+  }
+}

@@ -1,0 +1,199 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.model.SaslMechanism;
+import dev.slipway.core.model.SaslSpec;
+import dev.slipway.core.model.SaslUser;
+import dev.slipway.core.plan.ListenerSecurity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The users and passwords of a chart.
+ *
+ * @param secret the texts of the Secret with the passwords
+ */
+record ChartSasl(SaslSpec spec, Map<String, String> secret) {
+  private static final Pattern JAAS_USER =
+      Pattern.compile("\\buser_([^=\\s\"]+)\"?\\s*=\\s*\"([^\"]*)\"");
+  private static final String AS_VALUES =
+      "set users and passwords only by the values sasl.* (auth.sasl.* up to chart 23), and upgrade the release";
+
+  /**
+   * Reads the users of brokers; empty if no listener has SASL, or if obstacles keep them from being
+   * read.
+   */
+  static Optional<ChartSasl> read(
+      ChartNodes brokers,
+      ChartListeners listeners,
+      Function<String, Map<String, String>> secrets,
+      Findings findings) {
+    List<String> ofClients =
+        Stream.concat(Stream.of(ChartListeners.CLIENT), listeners.external().stream())
+            .filter(listeners::hasSasl)
+            .toList();
+    boolean ofControllers =
+        brokers.hasRole("broker") && listeners.hasSasl(ChartListeners.CONTROLLER);
+    if (ofClients.isEmpty() && !listeners.hasSasl(ChartListeners.INTERNAL) && !ofControllers) {
+      return Optional.empty();
+    }
+    int before = findings.obstacles().size();
+    Reader reader = new Reader(brokers, findings, new TreeSet<>());
+    SaslSpec.Builder sasl = SaslSpec.builder();
+    Stream.of(brokers.setting("sasl.enabled.mechanisms").split(",", -1))
+        .flatMap(name -> reader.mechanism("sasl.enabled.mechanisms", name).stream())
+        .distinct()
+        .forEach(sasl::mechanism);
+    ofClients.forEach(name -> sasl.listener(ChartListeners.name(name)));
+    reader.clients(!ofClients.isEmpty()).forEach(sasl::user);
+    if (listeners.hasSasl(ChartListeners.INTERNAL)) {
+      String key = "sasl.mechanism.inter.broker.protocol";
+      reader.user("KAFKA_INTER_BROKER").ifPresent(sasl::interBrokerUser);
+      reader.mechanism(key, brokers.setting(key)).ifPresent(sasl::interBrokerMechanism);
+    }
+    if (ofControllers) {
+      String key = "sasl.mechanism.controller.protocol";
+      reader.user("KAFKA_CONTROLLER").ifPresent(sasl::controllerUser);
+      if (!brokers.setting(key).equalsIgnoreCase("PLAIN")) {
+        findings.refuse(
+            brokers.place() + ", " + key,
+            brokers.setting(key),
+            "PLAIN",
+            "upgrade the release with sasl.controllerMechanism=PLAIN");
+      }
+    }
+    if (reader.sources().size() > 1) {
+      findings.refuse(
+          brokers.place() + ", Secrets with passwords", reader.sources(), "one", AS_VALUES);
+    }
+    if (findings.obstacles().size() > before) {
+      return Optional.empty();
+    }
+    String source = reader.sources().first();
+    ChartSasl read = new ChartSasl(sasl.source(source).build(), secrets.apply(source));
+    read.check(brokers, findings);
+    return Optional.of(read).filter(valid -> findings.obstacles().size() == before);
+  }
+
+  private void check(ChartNodes brokers, Findings findings) {
+    List<SaslUser> users = new SaslUsers(spec).all();
+    for (SaslUser user : users) {
+      if (SaslUsers.password(user, secret).filter(SaslUsers::fitsJaas).isEmpty()) {
+        findings.refuse(
+            "Secret " + brokers.namespace() + "/" + spec.source() + ", key " + user.key(),
+            "no usable password of " + user.name(),
+            "one without quotation marks, backslashes and line breaks",
+            "restore the Secret, or change the password and upgrade the release");
+      }
+    }
+    brokers
+        .settings()
+        .forEach(
+            (key, jaas) -> {
+              if (!key.endsWith("sasl.jaas.config")) {
+                return;
+              }
+              if (Stream.of(SaslMechanism.values())
+                  .map(SaslUsers::loginModule)
+                  .noneMatch(jaas::startsWith)) {
+                findings.refuse(
+                    brokers.place() + ", " + key,
+                    "another login module",
+                    "that of PLAIN or SCRAM",
+                    AS_VALUES);
+              }
+              JAAS_USER
+                  .matcher(jaas)
+                  .results()
+                  .filter(
+                      entry ->
+                          users.stream()
+                              .noneMatch(
+                                  user ->
+                                      user.name().equals(entry.group(1))
+                                          && (entry.group(2).contains("password-placeholder")
+                                              || SaslUsers.password(user, secret)
+                                                  .equals(Optional.of(entry.group(2))))))
+                  .forEach(
+                      entry ->
+                          findings.refuse(
+                              brokers.place() + ", " + key,
+                              "the user " + entry.group(1),
+                              "only users whose password is in the Secret " + spec.source(),
+                              AS_VALUES));
+            });
+  }
+
+  /** Returns the protocol with the credentials of a user. */
+  ListenerSecurity login(SaslMechanism mechanism, SaslUser user) {
+    return SaslUsers.login(mechanism, user.name(), SaslUsers.password(user, secret).orElseThrow());
+  }
+
+  /** Returns the protocol of the listener between brokers. */
+  ListenerSecurity atBrokers() {
+    return spec.interBrokerUser()
+        .map(user -> login(spec.interBrokerMechanism(), user))
+        .orElseGet(ListenerSecurity.Plaintext::new);
+  }
+
+  /**
+   * Reads the variables of the chart.
+   *
+   * @param sources the names of the Secrets that they refer to
+   */
+  private record Reader(ChartNodes brokers, Findings findings, SortedSet<String> sources) {
+    Optional<SaslMechanism> mechanism(String key, String name) {
+      Optional<SaslMechanism> known =
+          Stream.of(SaslMechanism.values())
+              .filter(mechanism -> mechanism.kafkaName().equalsIgnoreCase(name.strip()))
+              .findFirst();
+      if (known.isEmpty()) {
+        findings.refuse(
+            brokers.place() + ", " + key,
+            "'" + name + "'",
+            "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512",
+            "upgrade the release without other mechanisms");
+      }
+      return known;
+    }
+
+    Optional<SaslUser> user(String variables) {
+      return key(variables + "_USER", variables + "_PASSWORD", true)
+          .map(key -> SaslUser.of(brokers.variable(variables + "_USER").orElseThrow(), key));
+    }
+
+    List<SaslUser> clients(boolean areNeeded) {
+      List<String> names =
+          Stream.of(brokers.variable("KAFKA_CLIENT_USERS").orElse("").split(",", -1))
+              .filter(name -> !name.isBlank())
+              .toList();
+      return key("KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS", areNeeded).stream()
+          .flatMap(
+              key ->
+                  IntStream.range(0, names.size())
+                      .mapToObj(index -> SaslUser.of(names.get(index), key, index)))
+          .toList();
+    }
+
+    private Optional<String> key(String names, String passwords, boolean isNeeded) {
+      Optional<ChartNodes.SecretKey> source =
+          brokers.secretOf(passwords).filter(found -> brokers.variable(names).isPresent());
+      source.ifPresent(found -> sources.add(found.secret()));
+      if (source.isEmpty() && isNeeded) {
+        findings.refuse(
+            brokers.place() + ", variables " + names + " and " + passwords,
+            "missing",
+            "a name, and a password from a Secret",
+            AS_VALUES);
+      }
+      return source.map(ChartNodes.SecretKey::key);
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package dev.slipway.bitnami;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.slipway.core.internal.text.CompressedText;
+import dev.slipway.kubernetes.internal.session.PagedList;
+import dev.slipway.kubernetes.internal.takeover.ObjectEdits;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+
+/**
+ * The records of a release in Helm's Secrets.
+ *
+ * @param revisions the Secrets, the latest last; none if Helm has not installed the objects, or
+ *     stores its records elsewhere
+ */
+record HelmRelease(String namespace, String name, List<Secret> revisions) {
+  private static final String OWNER = "owner";
+  private static final String HELM = "helm";
+
+  /** The owner of the records after a takeover. Helm only finds those that it owns. */
+  private static final String HIDDEN = "slipway";
+
+  /** Reads the releases that have installed these StatefulSets. */
+  static List<HelmRelease> of(KubernetesClient client, List<StatefulSet> sets) {
+    return sets.stream()
+        .map(StatefulSet::getMetadata)
+        .filter(set -> set.getAnnotations().containsKey("meta.helm.sh/release-name"))
+        .map(
+            set ->
+                Map.entry(
+                    set.getAnnotations()
+                        .getOrDefault("meta.helm.sh/release-namespace", set.getNamespace()),
+                    set.getAnnotations().getOrDefault("meta.helm.sh/release-name", "")))
+        .distinct()
+        .map(
+            release ->
+                new HelmRelease(
+                    release.getKey(),
+                    release.getValue(),
+                    PagedList.of(
+                            client
+                                .secrets()
+                                .inNamespace(release.getKey())
+                                .withLabel("name", release.getValue())
+                                .withLabelIn(OWNER, HELM, HIDDEN))
+                        .stream()
+                        .filter(secret -> label(secret, "version").matches("\\d{1,9}"))
+                        .sorted(
+                            Comparator.comparing(
+                                secret -> Integer.parseInt(label(secret, "version"))))
+                        .toList()))
+        .toList();
+  }
+
+  private static String label(Secret secret, String key) {
+    return secret.getMetadata().getLabels().getOrDefault(key, "");
+  }
+
+  private Optional<Secret> latest() {
+    return revisions.stream().reduce((before, last) -> last);
+  }
+
+  void check(Findings findings) {
+    latest()
+        .map(secret -> label(secret, "status"))
+        .filter(status -> status.startsWith("pending") || status.equals("uninstalling"))
+        .ifPresent(
+            status ->
+                findings.refuse(
+                    "status of the Helm release " + name,
+                    status,
+                    "no operation in progress",
+                    "wait for its end, or run helm rollback "
+                        + name
+                        + " --namespace "
+                        + namespace));
+  }
+
+  /** Returns the metadata of the installed chart; a missing node if it can't be read. */
+  private JsonNode chart() {
+    try {
+      String encoded =
+          latest().map(secret -> secret.getData().getOrDefault("release", "")).orElse("");
+      return new ObjectMapper()
+          .readTree(
+              CompressedText.decode(
+                  new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8)))
+          .at("/chart/metadata");
+    } catch (IOException | IllegalArgumentException unreadable) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /**
+   * Hides a release of one of Bitnami's charts from Helm.
+   *
+   * @param charts the names of the charts whose nodes were taken over from this release
+   * @return the change that remains for the user if the release has more than these
+   */
+  Optional<String> detach(KubernetesClient client, Set<String> charts) {
+    JsonNode chart = chart();
+    String installed = chart.path("name").asText();
+    // A chart of the user may have the name of the one that it wraps.
+    List<JsonNode> subcharts =
+        StreamSupport.stream(chart.path("dependencies").spliterator(), false)
+            .filter(dependency -> charts.contains(alias(dependency)))
+            .toList();
+    if (charts.contains(installed)
+        && subcharts.stream().noneMatch(dependency -> alias(dependency).equals(installed))) {
+      revisions.forEach(
+          secret ->
+              ObjectEdits.merge(
+                  client.resource(secret),
+                  Map.of("metadata", Map.of("labels", Map.of(OWNER, HIDDEN)))));
+      return Optional.empty();
+    }
+    String upgrade = "helm upgrade " + name + " --namespace " + namespace;
+    String until =
+        ". Until then, helm uninstall and helm rollback would delete or change the cluster; never roll back to an earlier revision";
+    if (subcharts.isEmpty()) {
+      return Optional.of(
+          "Helm's record of the release "
+              + name
+              + " names no subchart, or can't be read: remove "
+              + new TreeSet<>(charts)
+              + " from its chart and run "
+              + upgrade
+              + ", or delete the record"
+              + until);
+    }
+    return Optional.of(
+        "in the chart "
+            + installed
+            + ", "
+            + subcharts.stream().map(HelmRelease::disabling).collect(Collectors.joining(" and "))
+            + ", keep the addresses and Secrets that its applications use, and run "
+            + upgrade
+            + until);
+  }
+
+  private static String alias(JsonNode dependency) {
+    return dependency.path("alias").asText(dependency.path("name").asText());
+  }
+
+  private static String disabling(JsonNode dependency) {
+    String condition = dependency.path("condition").asText().replaceFirst(",.*", "").strip();
+    return condition.isEmpty()
+        ? "remove the dependency " + alias(dependency) + " from Chart.yaml"
+        : "set the value " + condition + "=false";
+  }
+}

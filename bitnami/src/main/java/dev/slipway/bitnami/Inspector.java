@@ -1,0 +1,256 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ExistingZooKeeper;
+import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.session.PagedList;
+import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
+import dev.slipway.kubernetes.internal.takeover.ForeignCluster;
+import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Describes a release from its live objects and from its Kafka. It changes nothing. */
+record Inspector(KubernetesClient client, Release release, Findings findings) {
+  private static final int FIRST_CHART = 18;
+  private static final int LAST_CHART = 32;
+  private static final String CONTROLLERS = "controller-eligible";
+  private static final Set<String> COMPONENTS = Set.of("kafka", "broker", CONTROLLERS);
+
+  /**
+   * Returns the StatefulSets with Kafka's nodes, that with the controllers first.
+   *
+   * @throws ApplyException if there are none
+   */
+  static List<StatefulSet> kafkaOf(KubernetesClient client, Release release) {
+    List<StatefulSet> ofKafka =
+        PagedList.of(client.apps().statefulSets().inNamespace(release.namespace())).stream()
+            .filter(
+                set ->
+                    COMPONENTS.contains(label(set, Labels.COMPONENT))
+                        && set.getSpec().getReplicas() > 0)
+            .toList();
+    List<StatefulSet> all =
+        ofKafka.stream().filter(set -> label(set, Labels.INSTANCE).equals(release.name())).toList();
+    List<StatefulSet> sets =
+        all.stream()
+            .filter(
+                set ->
+                    !set.getMetadata().getLabels().containsKey(Labels.CLUSTER)
+                        && set.getSpec()
+                            .getTemplate()
+                            .getSpec()
+                            .getContainers()
+                            .get(0)
+                            .getName()
+                            .equals("kafka"))
+            .sorted(Comparator.comparing(set -> !label(set, Labels.COMPONENT).equals(CONTROLLERS)))
+            .toList();
+    if (sets.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.NOT_FOUND,
+          release
+              + ": "
+              + all.stream()
+                  .flatMap(
+                      set -> Stream.ofNullable(set.getMetadata().getLabels().get(Labels.CLUSTER)))
+                  .findFirst()
+                  .map(
+                      cluster ->
+                          "it is the cluster '"
+                              + cluster
+                              + "' of Slipway (expected: a release that isn't taken over for good)\n  fix: use KubernetesTarget for it")
+                  .orElse(
+                      "no running StatefulSet of Bitnami's Kafka chart (expected: one of the releases "
+                          + ofKafka.stream()
+                              .map(set -> label(set, Labels.INSTANCE))
+                              .distinct()
+                              .sorted()
+                              .toList()
+                          + ")\n  fix: use the name and the namespace that helm list --all-namespaces shows"));
+    }
+    return sets;
+  }
+
+  private static String label(StatefulSet set, String key) {
+    return set.getSpec().getSelector().getMatchLabels().getOrDefault(key, "");
+  }
+
+  ForeignCluster read() {
+    List<ChartNodes> kafka =
+        kafkaOf(client, release).stream().map(set -> ChartNodes.read(client, set)).toList();
+    ChartNodes brokers = kafka.get(kafka.size() - 1);
+    Optional<ChartNodes> controllers = Optional.of(kafka.get(0)).filter(nodes -> kafka.size() > 1);
+    roles(kafka, brokers, controllers);
+    Optional<ExistingZooKeeper> connect =
+        Optional.of(brokers.setting("zookeeper.connect"))
+            .filter(text -> !text.isEmpty() && !brokers.hasRole("broker"))
+            .map(ChartZooKeeper::existing);
+    Optional<StatefulSet> zookeeper =
+        connect.flatMap(existing -> ChartZooKeeper.find(client, release.namespace(), existing));
+    Optional<ChartNodes> servers =
+        zookeeper
+            .filter(set -> release.includesZooKeeper())
+            .map(set -> ChartNodes.read(client, set));
+    List<ChartNodes> all = Stream.concat(servers.stream(), kafka.stream()).toList();
+    List<StatefulSet> sets = all.stream().map(ChartNodes::set).toList();
+    ReleaseObjects objects = ReleaseObjects.read(client, sets);
+    all.forEach(nodes -> new NodeChecks(nodes, findings).run());
+    tools(sets, brokers);
+
+    String name =
+        brokers
+            .name()
+            .replaceFirst(
+                label(brokers.set(), Labels.COMPONENT).equals("kafka")
+                    ? "$^"
+                    : "-(broker|controller)$",
+                "");
+    KafkaTranslator translator =
+        new KafkaTranslator(client, brokers, controllers, objects, findings);
+    ClusterSpec.Builder spec =
+        ClusterSpec.builder()
+            .name(name)
+            .namespaces(
+                NamespacesSpec.existing(servers.orElse(brokers).namespace(), release.namespace()));
+    translator.addTo(spec, name);
+    connect.ifPresent(
+        existing ->
+            spec.quorum(
+                servers
+                    .<MetadataQuorum>map(nodes -> zookeeper(nodes, existing.chroot(), objects))
+                    .orElse(existing)));
+    if (connect.isEmpty()) {
+      spec.quorum(translator.kraft());
+    }
+    if (connect.isPresent()
+        && (brokers.variable("KAFKA_ZOOKEEPER_USER").isPresent()
+            || !brokers
+                .variable("KAFKA_ZOOKEEPER_PROTOCOL")
+                .orElse("PLAINTEXT")
+                .equals("PLAINTEXT"))) {
+      findings.refuse(
+          brokers.place() + ", connection to ZooKeeper",
+          "with SASL or TLS",
+          "plaintext",
+          "upgrade the release without them, and add secured(...) after finish()");
+    }
+    all.forEach(
+        nodes ->
+            findings.omit(
+                nodes.name()
+                    + ": an official image replaces "
+                    + nodes.container().getImage()
+                    + "; image(...) names one in another registry"));
+    return new ForeignCluster(
+        release.name(),
+        spec.build(),
+        translator.version(),
+        translator.protocol(),
+        translator.clusterId(),
+        translator.quorumMembers(),
+        translator.domain(),
+        Stream.concat(sets.stream(), objects.changeable().stream()).toList(),
+        others(
+            objects,
+            zookeeper.filter(
+                set -> servers.isEmpty() && label(set, Labels.INSTANCE).equals(release.name()))));
+  }
+
+  /**
+   * Returns the objects that must outlive the release, including a ZooKeeper of the same release
+   * that isn't taken over.
+   */
+  private List<HasMetadata> others(ReleaseObjects objects, Optional<StatefulSet> remaining) {
+    List<HasMetadata> others = new ArrayList<>(objects.others());
+    remaining.ifPresent(
+        set -> {
+          ReleaseObjects ofServers = ReleaseObjects.read(client, List.of(set));
+          Stream.concat(Stream.of(set), ofServers.changeable().stream())
+              .map(ReleaseObjects::nameOf)
+              .forEach(others::add);
+          others.addAll(ofServers.others());
+        });
+    return others;
+  }
+
+  private ZooKeeperSpec zookeeper(ChartNodes servers, String chroot, ReleaseObjects objects) {
+    ChartZooKeeper chart = new ChartZooKeeper(servers, findings);
+    chart.checkClients(PortForwardDialer.of(client, servers.namespace()), chroot);
+    return chart.read(
+        chroot,
+        objects.clientService(
+            servers,
+            servers.name(),
+            port ->
+                !port.getName().endsWith("client") || servers.portName(port.getPort()).isPresent(),
+            findings));
+  }
+
+  private void roles(List<ChartNodes> kafka, ChartNodes brokers, Optional<ChartNodes> controllers) {
+    if (kafka.size() > 2
+        || controllers
+            .filter(
+                nodes ->
+                    !nodes.hasRole("controller")
+                        || !brokers.hasRole("broker")
+                        || brokers.hasRole("controller"))
+            .isPresent()) {
+      findings.refuse(
+          "StatefulSets of Kafka",
+          kafka.stream().map(ChartNodes::name).toList(),
+          "those of one cluster that doesn't migrate to KRaft",
+          "complete the migration or roll it back first");
+    } else if (controllers.filter(nodes -> nodes.hasRole("broker")).isPresent()) {
+      findings.refuse(
+          "brokers",
+          "in both " + controllers.get().name() + " and " + brokers.name(),
+          "in one StatefulSet",
+          "move all partitions to the brokers of "
+              + brokers.name()
+              + " with kafka-reassign-partitions.sh, upgrade the release with controller.controllerOnly=true, and remove the former brokers with kafka-cluster.sh unregister");
+    } else if (controllers.isEmpty()
+        && brokers.hasRole("broker") != brokers.hasRole("controller")) {
+      findings.refuse(
+          brokers.place() + ", process.roles",
+          brokers.setting("process.roles"),
+          "both roles, or a StatefulSet with the other one in the release",
+          "restore a backup into a new cluster instead");
+    }
+  }
+
+  private void tools(List<StatefulSet> sets, ChartNodes brokers) {
+    String chart = brokers.set().getMetadata().getLabels().getOrDefault("helm.sh/chart", "none");
+    String major = chart.replaceFirst("^.*?-(\\d{1,4})\\.\\d+\\.\\d+.*", "$1");
+    if (!major.matches("\\d{1,4}")
+        || Integer.parseInt(major) < FIRST_CHART
+        || Integer.parseInt(major) > LAST_CHART) {
+      findings.refuse(
+          brokers.place() + ", label helm.sh/chart",
+          chart,
+          "a version from " + FIRST_CHART + " to " + LAST_CHART,
+          "upgrade the release to such a chart, or restore a backup into a new cluster instead");
+    }
+    HelmRelease.of(client, sets).forEach(helm -> helm.check(findings));
+    for (GitOps tool : GitOps.of(sets)) {
+      if (!release.isGitOpsSuspended()) {
+        findings.refuse(
+            "owner of the release",
+            tool.owner(),
+            "none that would undo the takeover",
+            tool.suspension() + "; then use gitOpsSuspended()");
+      }
+    }
+  }
+}

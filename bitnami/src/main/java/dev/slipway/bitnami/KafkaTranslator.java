@@ -1,0 +1,487 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.LayoutSpec;
+import dev.slipway.core.model.ListenerSpec;
+import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.PortSpec;
+import dev.slipway.core.model.SaslMechanism;
+import dev.slipway.core.model.SaslSpec;
+import dev.slipway.core.model.SaslUser;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.exposure.LoadBalancerPerBroker;
+import dev.slipway.kubernetes.internal.forward.PlainForwarder;
+import dev.slipway.kubernetes.internal.forward.PodPort;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PagedList;
+import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.security.sasl.SaslException;
+
+/**
+ * Translates the brokers and controllers of a release. What the running Kafka reports has priority
+ * over what the chart declares.
+ */
+final class KafkaTranslator {
+  private static final Duration RESPONSE = Duration.ofSeconds(30);
+  private static final String BACKUP = "restore a backup into a new cluster instead";
+
+  private final KubernetesClient client;
+  private final ChartNodes brokers;
+  private final Optional<ChartNodes> controllers;
+  private final ReleaseObjects objects;
+  private final Findings findings;
+  private final ChartListeners listeners;
+  private final Optional<ChartSasl> sasl;
+  private final Optional<RunningKafka> running;
+  private final SettingsTranslator settings;
+
+  /** Connects to the brokers, if nothing prevents it. */
+  KafkaTranslator(
+      KubernetesClient client,
+      ChartNodes brokers,
+      Optional<ChartNodes> controllers,
+      ReleaseObjects objects,
+      Findings findings) {
+    this.client = client;
+    this.brokers = brokers;
+    this.controllers = controllers;
+    this.objects = objects;
+    this.findings = findings;
+    this.listeners = ChartListeners.of(brokers);
+    int before = findings.obstacles().size();
+    this.sasl =
+        listeners.check(brokers, findings)
+            ? ChartSasl.read(brokers, listeners, name -> brokers.secret(client, name), findings)
+            : Optional.empty();
+    this.running =
+        findings.obstacles().size() > before
+            ? Optional.empty()
+            : RunningKafka.read(
+                PortForwardDialer.of(client, brokers.namespace()),
+                brokers,
+                listeners.port(ChartListeners.INTERNAL),
+                sasl.map(ChartSasl::atBrokers).orElseGet(ListenerSecurity.Plaintext::new),
+                findings);
+    this.settings =
+        new SettingsTranslator(
+            SettingsCatalog.kafkaBroker(Versions.afterKafka(version())),
+            brokers.hasRole("broker"),
+            findings);
+  }
+
+  /** Returns the version that runs. */
+  String version() {
+    return brokers
+        .version()
+        .orElseGet(
+            () -> {
+              findings.refuse(
+                  brokers.place() + ", image",
+                  brokers.container().getImage(),
+                  "a tag with Kafka's version, such as 3.9.0-debian-12-r12",
+                  "upgrade the release with such an image.tag");
+              return KafkaSpec.DEFAULT_VERSION;
+            });
+  }
+
+  Optional<String> protocol() {
+    return first()
+        .filter(broker -> !brokers.hasRole("broker"))
+        .map(broker -> broker.value(BrokerProtocol.SETTING));
+  }
+
+  Optional<String> clusterId() {
+    return running.filter(kafka -> brokers.hasRole("broker")).map(RunningKafka::clusterId);
+  }
+
+  int quorumMembers() {
+    return running
+        .filter(RunningKafka::hasDynamicQuorum)
+        .map(kafka -> kafka.voters().size())
+        .orElse(0);
+  }
+
+  String domain() {
+    return first()
+        .flatMap(broker -> Optional.ofNullable(advertised(broker).get(ChartListeners.CLIENT)))
+        .map(Endpoint::host)
+        .filter(host -> host.contains(".svc."))
+        .map(host -> host.replaceFirst(".*?\\.svc\\.", ""))
+        .orElse("cluster.local");
+  }
+
+  private Map<String, BrokerSettings> byPod() {
+    Map<String, BrokerSettings> own = new LinkedHashMap<>();
+    running.ifPresent(
+        kafka -> brokers.names().forEach(pod -> own.put(pod, kafka.settings().get(pod))));
+    return own;
+  }
+
+  private Optional<BrokerSettings> first() {
+    return byPod().values().stream().findFirst();
+  }
+
+  private static Map<String, Endpoint> advertised(BrokerSettings broker) {
+    return ChartListeners.addresses(broker.value("advertised.listeners"));
+  }
+
+  /**
+   * Adds the brokers and their listeners.
+   *
+   * @param service the name of the chart's Service for clients
+   */
+  void addTo(ClusterSpec.Builder spec, String service) {
+    KafkaSpec.Builder kafka =
+        KafkaSpec.builder()
+            .brokers(brokers.count())
+            .version(Versions.afterKafka(version()))
+            .settings(brokerSettings());
+    NodeOptions options = new NodeOptions(brokers, findings);
+    options.addTo(kafka);
+    LayoutSpec.Builder layout =
+        options.layout(
+            firstBrokerId(),
+            folder(brokers, first().map(BrokerSettings::configured).orElse(brokers.settings())));
+    Optional.ofNullable(listeners.ports().get(ChartListeners.CLIENT))
+        .ifPresent(
+            port -> {
+              kafka.clientPort(port);
+              brokers.portName(port).ifPresent(name -> layout.port(PortSpec.Use.CLIENT, name));
+              objects
+                  .clientService(brokers, service, kept -> kept.getPort().equals(port), findings)
+                  .ifPresent(layout::clientService);
+            });
+    Optional.ofNullable(listeners.ports().get(ChartListeners.INTERNAL))
+        .ifPresent(
+            port -> {
+              kafka.internalPort(port);
+              brokers.portName(port).ifPresent(name -> layout.port(PortSpec.Use.INTERNAL, name));
+            });
+    controllerPort(brokers, layout);
+    List<ListenerSpec> external =
+        running.isPresent() && hasAddressesOfChart()
+            ? listeners.external().stream().flatMap(name -> external(name).stream()).toList()
+            : List.of();
+    external.forEach(spec::listener);
+    layout.shortLoadBalancerNames(
+        external.stream()
+            .anyMatch(listener -> listener.exposure() instanceof LoadBalancerPerBroker));
+    sasl.map(users -> running.isPresent() ? verified(users) : users.spec()).ifPresent(kafka::sasl);
+    running.ifPresent(state -> state.topics().forEach(kafka::topic));
+    spec.kafka(kafka.layout(layout.build()).build());
+  }
+
+  private Map<String, String> brokerSettings() {
+    Map<String, String> selected =
+        settings.ofBrokers(
+            running.isPresent()
+                ? byPod()
+                : brokers.names().stream()
+                    .collect(
+                        Collectors.toMap(
+                            pod -> pod,
+                            pod -> new BrokerSettings(brokers.settings(), brokers.settings()))),
+            running.map(RunningKafka::internalReplicas).orElse(Map.of()));
+    if (protocol().isPresent() && !selected.containsKey("zookeeper.connection.timeout.ms")) {
+      findings.omit("a starting broker will wait up to two minutes for ZooKeeper");
+    }
+    return selected;
+  }
+
+  private static String folder(ChartNodes nodes, Map<String, String> settings) {
+    return settings.getOrDefault(
+        "log.dirs", settings.getOrDefault("log.dir", nodes.setting("log.dirs")));
+  }
+
+  private static void controllerPort(ChartNodes nodes, LayoutSpec.Builder layout) {
+    Optional.ofNullable(ChartListeners.of(nodes).ports().get(ChartListeners.CONTROLLER))
+        .filter(port -> nodes.hasRole("controller"))
+        .ifPresent(
+            port ->
+                layout.port(
+                    PortSpec.Use.CONTROLLER, nodes.portName(port).orElse("controller"), port));
+  }
+
+  private static int declaredFirstId(ChartNodes nodes) {
+    return nodes
+        .variable("KAFKA_MIN_ID")
+        .filter(text -> text.matches("\\d{1,9}"))
+        .map(Integer::parseInt)
+        .orElse(0);
+  }
+
+  private int firstBrokerId() {
+    if (running.isEmpty()) {
+      return declaredFirstId(brokers);
+    }
+    Map<String, Integer> ids = running.get().ids();
+    List<Integer> own =
+        brokers.names().stream().map(pod -> Objects.requireNonNull(ids.get(pod))).toList();
+    if (!own.equals(consecutive(own.get(0), own.size()))) {
+      findings.refuse(
+          brokers.place() + ", ids of the brokers",
+          own,
+          "a first id plus the ordinal of each pod",
+          BACKUP);
+    }
+    Set<String> others = new TreeSet<>(ids.keySet());
+    Stream.concat(Stream.of(brokers), controllers.stream())
+        .forEach(nodes -> nodes.names().forEach(others::remove));
+    if (!others.isEmpty()) {
+      findings.refuse(
+          "brokers outside the release",
+          others,
+          "none",
+          "move their partitions to the others, and stop them");
+    }
+    return own.get(0);
+  }
+
+  private static List<Integer> consecutive(int first, int count) {
+    return IntStream.range(first, first + count).boxed().toList();
+  }
+
+  private String host(ChartNodes nodes, String pod) {
+    return pod
+        + "."
+        + nodes.set().getSpec().getServiceName()
+        + "."
+        + nodes.namespace()
+        + ".svc."
+        + domain();
+  }
+
+  /**
+   * Checks that the brokers run with the declared listeners, at the addresses that a plan gives
+   * them.
+   */
+  private boolean hasAddressesOfChart() {
+    int before = findings.obstacles().size();
+    byPod()
+        .forEach(
+            (pod, broker) -> {
+              Map<String, Endpoint> advertised = advertised(broker);
+              boolean isAsPlanned =
+                  advertised.keySet().containsAll(listeners.external())
+                      && ChartListeners.addresses(broker.value("listeners"))
+                          .keySet()
+                          .equals(listeners.ports().keySet())
+                      && Stream.of(ChartListeners.CLIENT, ChartListeners.INTERNAL)
+                          .allMatch(
+                              name ->
+                                  new Endpoint(host(brokers, pod), listeners.port(name))
+                                      .equals(advertised.get(name)));
+              if (!isAsPlanned) {
+                findings.refuse(
+                    "advertised listeners of " + pod,
+                    broker.value("advertised.listeners"),
+                    "all of "
+                        + listeners.ports().keySet()
+                        + ", and the host "
+                        + host(brokers, pod)
+                        + " for CLIENT and INTERNAL",
+                    "upgrade the release without advertisedListeners, and use externalAccess for other addresses");
+              }
+            });
+    return findings.obstacles().size() == before;
+  }
+
+  private Optional<ListenerSpec> external(String name) {
+    int port = listeners.port(name);
+    List<Service> own = objects.services();
+    brokers
+        .portName(port)
+        .ifPresent(
+            portName ->
+                PagedList.of(client.services().inNamespace(brokers.namespace())).stream()
+                    .filter(
+                        service ->
+                            own.stream()
+                                    .noneMatch(
+                                        one ->
+                                            one.getMetadata()
+                                                .getName()
+                                                .equals(service.getMetadata().getName()))
+                                && brokers.isSelectedBy(service)
+                                && service.getSpec().getPorts().stream()
+                                    .anyMatch(
+                                        one -> portName.equals(one.getTargetPort().getStrVal())))
+                    .forEach(
+                        service ->
+                            findings.refuse(
+                                Ownership.named(service) + ", targetPort",
+                                portName,
+                                "a number, since new pods have another name for this port",
+                                "set it to " + port)));
+    return new ExternalAccess(
+            brokers,
+            name,
+            port,
+            byPod().values().stream()
+                .map(broker -> Objects.requireNonNull(advertised(broker).get(name)))
+                .toList(),
+            own,
+            findings)
+        .read();
+  }
+
+  /**
+   * Tries the passwords of the Secret, with which new pods will start, and returns the users that
+   * clients can be.
+   */
+  private SaslSpec verified(ChartSasl users) {
+    SaslSpec spec = users.spec();
+    Optional<Integer> port =
+        Stream.concat(Stream.of(ChartListeners.CLIENT), listeners.external().stream())
+            .filter(listeners::hasSasl)
+            .map(listeners::port)
+            .findFirst();
+    if (port.isEmpty()) {
+      return spec;
+    }
+    SaslMechanism mechanism = new SaslUsers(spec).clientMechanism();
+    try (PlainForwarder broker =
+        PlainForwarder.open(
+            new PodPort(brokers.names().get(0), port.get()),
+            PortForwardDialer.of(client, brokers.namespace()))) {
+      Predicate<SaslUser> isAccepted =
+          user -> accepts(broker.endpoint(), users.login(mechanism, user));
+      spec.users().stream()
+          .filter(isAccepted.negate())
+          .forEach(
+              user ->
+                  findings.refuse(
+                      "password of " + user.name() + " in the Secret " + spec.source(),
+                      "refused by the brokers with " + mechanism.kafkaName(),
+                      "the one that clients use, since new pods start with it",
+                      "restore the password in the Secret"));
+      // Up to chart 23, the user of the brokers is accepted at all listeners.
+      return spec.interBrokerUser()
+          .filter(
+              user ->
+                  mechanism == SaslMechanism.PLAIN
+                      && spec.users().stream().noneMatch(other -> other.name().equals(user.name())))
+          .filter(isAccepted)
+          .map(user -> spec.toBuilder().user(user).build())
+          .orElse(spec);
+    }
+  }
+
+  private boolean accepts(Endpoint broker, ListenerSecurity login) {
+    try {
+      return !BrokerQuestion.advertised(broker, login, RESPONSE).isEmpty();
+    } catch (SaslException refused) {
+      return false;
+    } catch (IOException e) {
+      findings.refuse(
+          brokers.place() + ", listener for clients",
+          String.valueOf(e.getMessage()),
+          "a response",
+          "wait until the brokers serve");
+      return true;
+    }
+  }
+
+  /** Returns the quorum of a cluster without ZooKeeper. */
+  MetadataQuorum kraft() {
+    ChartNodes voters = controllers.orElse(brokers);
+    int firstId =
+        controllers.isEmpty()
+            ? firstBrokerId()
+            : running
+                .flatMap(kafka -> kafka.voters().stream().findFirst())
+                .orElseGet(() -> declaredFirstId(voters));
+    running
+        .filter(kafka -> voters.hasRole("controller"))
+        .ifPresent(kafka -> checkQuorum(kafka, voters, firstId));
+    if (controllers.isEmpty()) {
+      return new CombinedKraft();
+    }
+    KraftSpec.Builder kraft =
+        KraftSpec.builder()
+            .controllers(voters.count())
+            .settings(settings.ofControllers(voters.settings(), brokerSettings()));
+    NodeOptions options = new NodeOptions(voters, findings);
+    options.addTo(kraft);
+    LayoutSpec.Builder layout = options.layout(firstId, folder(voters, voters.settings()));
+    controllerPort(voters, layout);
+    return kraft.layout(layout.build()).build();
+  }
+
+  private void checkQuorum(RunningKafka kafka, ChartNodes voters, int firstId) {
+    int port = ChartListeners.of(voters).ports().getOrDefault(ChartListeners.CONTROLLER, 0);
+    List<String> planned =
+        IntStream.range(0, voters.count())
+            .mapToObj(
+                ordinal ->
+                    (firstId + ordinal)
+                        + "@"
+                        + host(voters, voters.names().get(ordinal))
+                        + ":"
+                        + port)
+            .toList();
+    String configured = first().orElseThrow().value("controller.quorum.voters");
+    if (!kafka.voters().equals(consecutive(firstId, voters.count()))
+        || (!kafka.hasDynamicQuorum()
+            && !Set.copyOf(planned)
+                .equals(Set.copyOf(List.of(configured.replace(" ", "").split(",", -1)))))) {
+      findings.refuse(
+          "controllers",
+          kafka.hasDynamicQuorum() ? kafka.voters() : configured,
+          String.join(",", planned),
+          BACKUP);
+    }
+    // Kafka may have changed the last character of the id when it formatted the folders.
+    Optional<String> stored =
+        Stream.of("KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID")
+            .flatMap(
+                name ->
+                    voters
+                        .variable(name)
+                        .or(
+                            () ->
+                                voters
+                                    .secretOf(name)
+                                    .flatMap(
+                                        source ->
+                                            Optional.ofNullable(
+                                                voters
+                                                    .secret(client, source.secret())
+                                                    .get(source.key()))))
+                        .stream())
+            .findFirst();
+    stored
+        .filter(id -> !id.regionMatches(0, kafka.clusterId(), 0, kafka.clusterId().length() - 1))
+        .ifPresent(
+            id ->
+                findings.refuse(
+                    voters.place() + ", cluster id",
+                    id,
+                    kafka.clusterId()
+                        + ", the id of the running cluster, without which the chart's pods can't start again",
+                    "restore it in the release"));
+  }
+}

@@ -1,0 +1,195 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Finds the obstacles in the StatefulSet, the pods and the claims of one kind of node. */
+record NodeChecks(ChartNodes nodes, Findings findings) {
+  private static final String BACKUP = "restore a backup into a new cluster instead";
+  private static final Set<String> INIT_CONTAINERS =
+      Set.of("kafka-init", "prepare-config", "volume-permissions", "auto-discovery");
+  private static final Set<String> CONFIG_MAP_VOLUMES =
+      Set.of("scripts", "kafka-configmaps", "kafka-config");
+  private static final Set<String> SECRET_VOLUMES = Set.of("kafka-sasl");
+
+  void run() {
+    rollout();
+    claims();
+    containers();
+    volumes();
+    network();
+  }
+
+  private void refuse(String what, Object value, String expectation, String fix) {
+    findings.refuse(nodes.place() + ", " + what, value, expectation, fix);
+  }
+
+  private void rollout() {
+    StatefulSet set = nodes.set();
+    String revision = set.getStatus() == null ? null : set.getStatus().getUpdateRevision();
+    boolean isObserved =
+        set.getStatus() != null
+            && set.getMetadata().getGeneration().equals(set.getStatus().getObservedGeneration());
+    List<String> outdated =
+        nodes.pods().values().stream()
+            .filter(
+                pod ->
+                    !isObserved
+                        || !nodes.names().contains(pod.getMetadata().getName())
+                        || !Objects.equals(
+                            revision,
+                            pod.getMetadata().getLabels().get("controller-revision-hash")))
+            .map(pod -> pod.getMetadata().getName())
+            .toList();
+    if (!outdated.isEmpty()) {
+      refuse(
+          "pods of a former template",
+          outdated,
+          "none, since the template wouldn't describe them",
+          "wait until kubectl rollout status has ended, or delete these pods one at a time");
+    }
+    for (String name : nodes.names()) {
+      Pod pod = nodes.pods().get(name);
+      (pod == null ? Optional.of("it is missing") : PodHealth.of(pod).map(PodHealth::reason))
+          .ifPresent(
+              reason -> refuse("pod " + name, reason, "ready", "repair the pod, or wait for it"));
+    }
+    if (set.getSpec().getOrdinals() != null
+        && !Integer.valueOf(0).equals(set.getSpec().getOrdinals().getStart())) {
+      refuse("first ordinal", set.getSpec().getOrdinals().getStart(), "0", BACKUP);
+    }
+  }
+
+  private void claims() {
+    List<String> templates =
+        nodes.set().getSpec().getVolumeClaimTemplates().stream()
+            .map(template -> template.getMetadata().getName())
+            .toList();
+    if (!templates.equals(List.of("data"))) {
+      refuse(
+          "claim templates",
+          templates,
+          "only data, as with persistence.enabled=true and without existingClaim, logPersistence and dataLogDir",
+          BACKUP);
+      return;
+    }
+    StatefulSetPersistentVolumeClaimRetentionPolicy policy =
+        nodes.set().getSpec().getPersistentVolumeClaimRetentionPolicy();
+    String retain = "upgrade the release with persistentVolumeClaimRetentionPolicy.enabled=false";
+    if (policy != null
+        && ("Delete".equals(policy.getWhenDeleted()) || "Delete".equals(policy.getWhenScaled()))) {
+      refuse("retention policy of claims", "Delete", "Retain", retain);
+    }
+    for (String pod : nodes.names()) {
+      PersistentVolumeClaim claim = nodes.claims().get(pod);
+      if (claim == null || claim.getMetadata().getDeletionTimestamp() != null) {
+        refuse(
+            "claim of " + pod,
+            claim == null ? "missing" : "being deleted",
+            "one that outlives the pod",
+            "let the pod start with a new claim, and wait for its replicas");
+      } else if (!claim.getMetadata().getOwnerReferences().isEmpty()) {
+        refuse(
+            "owner of the claim of " + pod,
+            claim.getMetadata().getOwnerReferences().get(0).getKind(),
+            "none, since the claim would be deleted with it",
+            retain + ", or remove its ownerReferences");
+      }
+    }
+  }
+
+  private void containers() {
+    List<io.fabric8.kubernetes.api.model.PodSpec> pods =
+        Stream.concat(Stream.of(nodes.template()), nodes.pods().values().stream().map(Pod::getSpec))
+            .toList();
+    Set<String> others = new TreeSet<>();
+    pods.forEach(
+        pod -> {
+          pod.getContainers().stream()
+              .map(Container::getName)
+              .filter(name -> !name.equals(nodes.container().getName()))
+              .forEach(others::add);
+          pod.getInitContainers().stream()
+              .map(Container::getName)
+              .filter(name -> !INIT_CONTAINERS.contains(name))
+              .forEach(others::add);
+        });
+    if (!others.isEmpty()) {
+      refuse(
+          "further containers",
+          others,
+          "none",
+          "upgrade the release without sidecars, initContainers, metrics.jmx.enabled and the injection of a mesh; add monitoring(...) and mesh(...) after finish()");
+    }
+    if (!nodes.container().getEnvFrom().isEmpty()) {
+      refuse(
+          "envFrom",
+          nodes.container().getEnvFrom().size() + " objects",
+          "none, since each variable must be known",
+          "move the variables of extraEnvVarsCM and extraEnvVarsSecret to extraEnvVars");
+    }
+    if (nodes.container().getLifecycle() != null) {
+      refuse("lifecycle hooks", "present", "none", "upgrade the release without lifecycleHooks");
+    }
+  }
+
+  private void volumes() {
+    for (Volume volume : nodes.template().getVolumes()) {
+      boolean isOfChart =
+          volume.getEmptyDir() != null
+              || (volume.getConfigMap() != null && CONFIG_MAP_VOLUMES.contains(volume.getName()))
+              || (ChartNodes.secrets(volume).size() == 1
+                  && SECRET_VOLUMES.contains(volume.getName()))
+              // It is refused as a missing claim template.
+              || volume.getName().equals("data");
+      if (!isOfChart) {
+        refuse(
+            "volume",
+            volume.getName(),
+            "only those of the chart's defaults",
+            "upgrade the release without extraVolumes, TLS, secretConfig and log4j; afterwards, pod(...) has mounts and log levels");
+      }
+    }
+  }
+
+  private void network() {
+    io.fabric8.kubernetes.api.model.PodSpec pod = nodes.template();
+    Map<String, Boolean> options =
+        new TreeMap<>(
+            Map.of(
+                "hostNetwork",
+                Boolean.TRUE.equals(pod.getHostNetwork()),
+                "hostIPC",
+                Boolean.TRUE.equals(pod.getHostIPC()),
+                "hostAliases",
+                !pod.getHostAliases().isEmpty(),
+                "dnsConfig",
+                pod.getDnsConfig() != null,
+                "runtimeClassName",
+                pod.getRuntimeClassName() != null,
+                "schedulerName",
+                pod.getSchedulerName() != null
+                    && !pod.getSchedulerName().equals("default-scheduler")));
+    options.values().removeIf(isSet -> !isSet);
+    if (!options.isEmpty()) {
+      refuse(
+          "options of pods",
+          options.keySet(),
+          "none of these, since a specification lacks them",
+          "upgrade the release without them");
+    }
+  }
+}

@@ -1,0 +1,16 @@
+package dev.slipway.bitnami;
+
+/**
+ * A reason why a release can't be taken over as it is.
+ *
+ * @param place the object or option
+ * @param value its value
+ * @param expectation the value that a takeover needs
+ * @param fix the change that removes the obstacle
+ */
+public record Obstacle(String place, String value, String expectation, String fix) {
+  @Override
+  public String toString() {
+    return place + ": " + value + " (expected: " + expectation + ")\n      fix: " + fix;
+  }
+}

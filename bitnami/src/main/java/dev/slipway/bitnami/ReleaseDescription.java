@@ -1,0 +1,66 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ListenerSpec;
+import dev.slipway.verify.internal.source.JavaSource;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The specification of a release, with everything that it can't express. It contains no password.
+ */
+public final class ReleaseDescription {
+  private final ClusterSpec spec;
+  private final List<Obstacle> obstacles;
+  private final List<String> omissions;
+
+  ReleaseDescription(ClusterSpec spec, List<Obstacle> obstacles, List<String> omissions) {
+    this.spec = spec;
+    this.obstacles = List.copyOf(obstacles);
+    this.omissions = List.copyOf(omissions);
+  }
+
+  /**
+   * Returns the specification, with the topics of the cluster and the versions that replace
+   * Bitnami's images. It may be incomplete if there are obstacles.
+   */
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  /** Returns all reasons why the release can't be taken over with {@link #spec()}. */
+  public List<Obstacle> obstacles() {
+    return obstacles;
+  }
+
+  /** Returns a line for each part of the release that will differ after a takeover. */
+  public List<String> omissions() {
+    return omissions;
+  }
+
+  /**
+   * Returns the source of a class whose method {@code spec()} returns the specification.
+   *
+   * @param className the name of the class, such as {@code com.example.Production}
+   */
+  public String toJava(String className) {
+    return new JavaSource(
+            spec,
+            spec.listeners().stream()
+                .collect(
+                    Collectors.toMap(
+                        ListenerSpec::name, listener -> ExposureSource.of(listener.exposure()))))
+        .of(className);
+  }
+
+  @Override
+  public String toString() {
+    return "%s: %s brokers, %s topics, %s obstacles"
+            .formatted(
+                spec.name(), spec.kafka().brokers(), spec.kafka().topics().size(), obstacles.size())
+        + Stream.concat(obstacles.stream(), omissions.stream().map(omission -> "note: " + omission))
+            .map(line -> "\n  - " + line)
+            .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,104 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PagedList;
+import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.manifest.LightKinds;
+import dev.slipway.kubernetes.manifest.ServerVersion;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The objects of the charts beside their StatefulSets.
+ *
+ * @param changeable the Services, PodDisruptionBudgets and ServiceAccounts
+ * @param others the Secrets, ConfigMaps and NetworkPolicies, with nothing but their names
+ */
+record ReleaseObjects(List<HasMetadata> changeable, List<HasMetadata> others) {
+  /** Reads the objects that have the labels for name and instance of one of these StatefulSets. */
+  static ReleaseObjects read(KubernetesClient client, List<StatefulSet> sets) {
+    Map<String, HasMetadata> found = new TreeMap<>();
+    List<Class<? extends HasMetadata>> kinds =
+        new ArrayList<>(
+            LightKinds.of(ServerVersion.of(client.getKubernetesVersion().getGitVersion())));
+    kinds.add(NetworkPolicy.class);
+    for (StatefulSet set : sets) {
+      Map<String, String> labels = new HashMap<>(set.getMetadata().getLabels());
+      labels.keySet().retainAll(Set.of(Labels.NAME, Labels.INSTANCE));
+      kinds.forEach(
+          kind ->
+              PagedList.of(
+                      client
+                          .resources(kind)
+                          .inNamespace(set.getMetadata().getNamespace())
+                          .withLabels(labels)
+                          .withoutLabel(Labels.CLUSTER))
+                  .forEach(object -> found.put(Ownership.named(object), object)));
+    }
+    Map<Boolean, List<HasMetadata>> byUse =
+        found.values().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    object ->
+                        object instanceof Secret
+                            || object instanceof ConfigMap
+                            || object instanceof NetworkPolicy));
+    return new ReleaseObjects(
+        byUse.getOrDefault(false, List.of()),
+        byUse.getOrDefault(true, List.of()).stream().map(ReleaseObjects::nameOf).toList());
+  }
+
+  /** Returns an object with only the kind and the name of another, and so without any secret. */
+  static HasMetadata nameOf(HasMetadata object) {
+    return new GenericKubernetesResourceBuilder()
+        .withApiVersion(object.getApiVersion())
+        .withKind(object.getKind())
+        .withNewMetadata()
+        .withNamespace(object.getMetadata().getNamespace())
+        .withName(object.getMetadata().getName())
+        .endMetadata()
+        .build();
+  }
+
+  List<Service> services() {
+    return changeable.stream().filter(Service.class::isInstance).map(Service.class::cast).toList();
+  }
+
+  /** Returns the name of the chart's Service for clients, if Slipway's would lack nothing of it. */
+  Optional<String> clientService(
+      ChartNodes nodes, String name, Predicate<ServicePort> isKept, Findings findings) {
+    Optional<Service> service =
+        services().stream()
+            .filter(one -> one.getMetadata().getName().equals(name) && nodes.isSelectedBy(one))
+            .findFirst();
+    Optional<Service> plain =
+        service.filter(
+            one ->
+                "ClusterIP".equals(one.getSpec().getType())
+                    && !"None".equals(one.getSpec().getClusterIP())
+                    && one.getSpec().getPorts().stream().allMatch(isKept));
+    if (service.isPresent() && plain.isEmpty()) {
+      findings.omit(
+          "the Service "
+              + name
+              + " keeps working but stays yours, since it has another type or further ports; Slipway adds one of its own");
+    }
+    return plain.map(one -> name);
+  }
+}

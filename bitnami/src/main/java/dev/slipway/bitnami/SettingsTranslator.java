@@ -1,0 +1,199 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.settings.SettingsCatalog;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Selects the settings for a specification from those of running nodes.
+ *
+ * @param catalog the settings of the version that will run
+ */
+record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, Findings findings) {
+  /** The settings that follow from the other options of a specification. */
+  private static final Pattern DERIVED =
+      Pattern.compile(
+          "listeners|advertised\\.listeners|listener\\.security\\.protocol\\.map|inter\\.broker\\.listener\\.name"
+              + "|broker\\.id(\\.generation\\.enable)?|node\\.id|logs?\\.dirs?|zookeeper\\.connect|process\\.roles|controller\\.(listener\\.names|quorum\\.(voters|bootstrap\\.servers))"
+              + "|(listener\\.name\\.[^.]+\\.([^.]+\\.)?)?sasl\\.(jaas\\.config|enabled\\.mechanisms|mechanism\\..*)|.*\\.throttled\\..*");
+
+  private static final Pattern OF_TLS = Pattern.compile("(listener\\.name\\.[^.]+\\.)?ssl\\..*");
+  private static final Pattern OF_PLUG_INS =
+      Pattern.compile(".*(\\.class(\\.name)?|reporters|config\\.providers|security\\.providers)");
+  private static final String AUTHORIZER = "authorizer.class.name";
+  private static final Set<String> OF_AUTHORIZER =
+      Set.of(AUTHORIZER, "super.users", "allow.everyone.if.no.acl.found");
+
+  /** The settings whose defaults in Slipway differ from those of Kafka. */
+  static final List<String> OTHER_DEFAULTS =
+      List.of(
+          "default.replication.factor",
+          "min.insync.replicas",
+          "offsets.topic.replication.factor",
+          "transaction.state.log.replication.factor",
+          "transaction.state.log.min.isr",
+          "share.coordinator.state.topic.replication.factor",
+          "share.coordinator.state.topic.min.isr",
+          "replica.fetch.backoff.ms");
+
+  /** The settings that controllers use for new topics, each with Kafka's default of 1. */
+  private static final List<String> OF_NEW_TOPICS =
+      List.of("num.partitions", "default.replication.factor", "min.insync.replicas");
+
+  /**
+   * Returns the settings of brokers.
+   *
+   * @param brokers the settings of each one, by the name of its pod
+   * @param internalReplicas the replicas of Kafka's own topics, as far as they exist
+   */
+  Map<String, String> ofBrokers(
+      Map<String, BrokerSettings> brokers, Map<String, Integer> internalReplicas) {
+    BrokerSettings first = brokers.values().iterator().next();
+    Map<String, String> settings = select("setting", first.configured());
+    brokers.forEach(
+        (pod, other) -> {
+          Set<String> differing = new TreeSet<>(first.configured().keySet());
+          differing.addAll(other.configured().keySet());
+          differing.removeIf(
+              key ->
+                  DERIVED.matcher(key).matches()
+                      || Objects.equals(first.configured().get(key), other.configured().get(key)));
+          differing.forEach(
+              key ->
+                  findings.refuse(
+                      "setting " + key,
+                      "differs between the brokers",
+                      "one value for all",
+                      key.equals("broker.rack")
+                          ? "upgrade the release without racks, and add zonesAsRacks() after finish()"
+                          : "set it alike, and restart the pods"));
+        });
+    OTHER_DEFAULTS.stream()
+        .filter(key -> catalog.knows(key) && !first.value(key).isEmpty())
+        .forEach(key -> settings.putIfAbsent(key, first.value(key)));
+    PartitionReplicas.OF_KAFKA.forEach(
+        (topic, key) -> {
+          // With a higher value, a deployment would add replicas, or refuse it.
+          lower(
+              settings,
+              key,
+              internalReplicas.getOrDefault(topic, brokers.size()),
+              internalReplicas.containsKey(topic)
+                  ? "the replicas of " + topic
+                  : "the number of brokers");
+          if (!internalReplicas.containsKey(topic) && settings.containsKey(key)) {
+            lower(
+                settings,
+                key.replace("replication.factor", "min.isr"),
+                Math.max(1, Integer.parseInt(settings.get(key)) - 1),
+                "one less than the replicas that " + topic + " will have");
+          }
+        });
+    return settings;
+  }
+
+  private void lower(Map<String, String> settings, String key, int most, String reason) {
+    if (settings.containsKey(key) && Integer.parseInt(settings.get(key)) > most) {
+      findings.omit(
+          "the setting %s will be %s in place of %s: %s"
+              .formatted(key, most, settings.put(key, Integer.toString(most)), reason));
+    }
+  }
+
+  /**
+   * Returns the settings in which dedicated controllers differ from the brokers, whose settings
+   * they get too.
+   */
+  Map<String, String> ofControllers(Map<String, String> declared, Map<String, String> ofBrokers) {
+    Map<String, String> settings = select("setting of the controllers", declared);
+    OF_NEW_TOPICS.forEach(key -> settings.putIfAbsent(key, "1"));
+    if (ofBrokers.containsKey(AUTHORIZER) && !settings.containsKey(AUTHORIZER)) {
+      findings.refuse(
+          "setting of the controllers " + AUTHORIZER,
+          "none",
+          "that of the brokers",
+          "set it for both, and upgrade the release");
+    }
+    settings
+        .entrySet()
+        .removeIf(
+            setting ->
+                setting
+                    .getValue()
+                    .equals(
+                        ofBrokers.getOrDefault(
+                            setting.getKey(),
+                            OF_NEW_TOPICS.contains(setting.getKey()) ? "1" : "")));
+    return settings;
+  }
+
+  private Map<String, String> select(String place, Map<String, String> configured) {
+    Map<String, String> settings = new TreeMap<>();
+    boolean hasAuthorizer = !configured.getOrDefault(AUTHORIZER, "").isBlank();
+    configured.forEach(
+        (key, value) -> {
+          String at = place + " " + key;
+          if (DERIVED.matcher(key).matches() || (OF_AUTHORIZER.contains(key) && !hasAuthorizer)) {
+            return;
+          }
+          if (key.equals("metadata.log.dir")) {
+            findings.refuse(
+                at,
+                value,
+                "none, since nodes have one folder",
+                "restore a backup into a new cluster instead");
+          } else if (key.equals("zookeeper.metadata.migration.enable")
+              && Boolean.parseBoolean(value)) {
+            findings.refuse(
+                at,
+                value,
+                "no migration to KRaft in progress",
+                "complete the migration or roll it back first");
+          } else if (!usesKraft
+              && Set.of("zookeeper.set.acl", "zookeeper.ssl.client.enable").contains(key)
+              && Boolean.parseBoolean(value)) {
+            findings.refuse(
+                at,
+                value,
+                "ZooKeeper without TLS and authentication",
+                "upgrade the release without them, and add secured(...) after finish()");
+          } else if (OF_TLS.matcher(key).matches()
+              || isOfOtherQuorum(key)
+              || (catalog.find(key).isEmpty() && Secrets.isMasked(value))) {
+            findings.omit("the " + at + " has no effect, and is left out");
+          } else if (Secrets.isMasked(value) || Secrets.isSecret(key)) {
+            findings.refuse(
+                at,
+                "a secret",
+                "none, since Kafka doesn't return it",
+                "upgrade the release without it");
+          } else if (OF_PLUG_INS.matcher(key).matches()
+              && !Stream.of(value.split(",", -1))
+                  .allMatch(name -> name.strip().matches("((org\\.apache\\.)?kafka\\..*)?"))) {
+            findings.refuse(
+                at,
+                value,
+                "no plug-in, since the new image lacks it",
+                "upgrade the release without it; afterwards, pod(...) has mounts for plug-ins");
+          } else {
+            settings.put(key, value.strip());
+          }
+        });
+    return settings;
+  }
+
+  private boolean isOfOtherQuorum(String key) {
+    return usesKraft
+        ? key.startsWith("zookeeper.") || key.equals(BrokerProtocol.SETTING)
+        : key.startsWith("controller.quorum.") || key.startsWith("zookeeper.metadata.migration.");
+  }
+}

@@ -1,0 +1,94 @@
+package dev.slipway.bitnami;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.model.SaslUser;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ListenersTest {
+  private static final String JAAS = "listener.name.client.plain.sasl.jaas.config";
+
+  private final Findings findings = new Findings();
+  private final Map<String, String> settings =
+      new HashMap<>(
+          Map.of(
+              "listeners", "CLIENT://:9092,INTERNAL://:9094",
+              "inter.broker.listener.name", "INTERNAL",
+              "listener.security.protocol.map", "CLIENT:SASL_PLAINTEXT,INTERNAL:PLAINTEXT",
+              "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256"));
+
+  private Optional<ChartSasl> read(String passwords) {
+    ChartNodes brokers =
+        SampleNodes.of(
+            set ->
+                set.getSpec()
+                    .getTemplate()
+                    .getSpec()
+                    .getContainers()
+                    .get(0)
+                    .setEnv(
+                        List.of(
+                            new EnvVar("KAFKA_CLIENT_USERS", "orders,billing", null),
+                            new EnvVarBuilder()
+                                .withName("KAFKA_CLIENT_PASSWORDS")
+                                .withNewValueFrom()
+                                .withNewSecretKeyRef("client-passwords", "users", false)
+                                .endValueFrom()
+                                .build())),
+            settings);
+    ChartListeners listeners = ChartListeners.of(brokers);
+    return listeners.check(brokers, findings)
+        ? ChartSasl.read(
+            brokers, listeners, name -> Map.of("client-passwords", passwords), findings)
+        : Optional.empty();
+  }
+
+  @Test
+  void refersToThePasswordsInTheSecretOfTheChart() {
+    ChartSasl sasl = read("first,second").orElseThrow();
+
+    assertThat(sasl.spec().source()).isEqualTo("users");
+    assertThat(sasl.spec().listeners()).containsExactly("client");
+    assertThat(sasl.spec().users())
+        .containsExactly(
+            SaslUser.of("orders", "client-passwords", 0),
+            SaslUser.of("billing", "client-passwords", 1));
+  }
+
+  @Test
+  void refusesUsersThatNewBrokersWouldLockOut() {
+    settings.put(
+        JAAS,
+        "org.apache.kafka.common.security.plain.PlainLoginModule required user_audit=\"hidden\";");
+
+    assertThat(read("first")).isEmpty();
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly(
+            "Secret shop/users, key client-passwords: no usable password of billing",
+            JAAS + ": the user audit");
+    assertThat(findings.obstacles().toString()).doesNotContain("hidden", "first");
+  }
+
+  @Test
+  void refusesOtherMechanisms() {
+    settings.put("sasl.enabled.mechanisms", "PLAIN,OAUTHBEARER");
+
+    assertThat(read("first,second")).isEmpty();
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly("sasl.enabled.mechanisms: 'OAUTHBEARER'");
+  }
+
+  @Test
+  void refusesTls() {
+    settings.put("listener.security.protocol.map", "CLIENT:SASL_SSL,INTERNAL:PLAINTEXT");
+
+    assertThat(read("first,second")).isEmpty();
+    assertThat(SampleNodes.obstacles(findings)).containsExactly("listener CLIENT: SASL_SSL");
+  }
+}

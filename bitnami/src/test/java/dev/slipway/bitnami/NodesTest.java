@@ -1,0 +1,183 @@
+package dev.slipway.bitnami;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.LayoutSpec;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class NodesTest {
+  private final Findings findings = new Findings();
+
+  private static Container container(StatefulSet set) {
+    return set.getSpec().getTemplate().getSpec().getContainers().get(0);
+  }
+
+  private KafkaSpec translated(ChartNodes nodes) {
+    KafkaSpec.Builder kafka = KafkaSpec.builder().brokers(1);
+    new NodeOptions(nodes, findings).addTo(kafka);
+    return kafka.build();
+  }
+
+  @Test
+  void acceptsNodesWithTheDefaultsOfTheChart() {
+    ChartNodes nodes = SampleNodes.of(set -> {});
+    new NodeChecks(nodes, findings).run();
+    LayoutSpec layout = new NodeOptions(nodes, findings).layout(100, "/bitnami/kafka/data").build();
+
+    assertThat(findings.obstacles()).isEmpty();
+    assertThat(nodes.version()).contains("3.9.0");
+    assertThat(layout)
+        .isEqualTo(
+            LayoutSpec.builder()
+                .adopted(true)
+                .firstId(100)
+                .statefulSet("kafka")
+                .headlessService("kafka-headless")
+                .selectorLabel("app.kubernetes.io/instance", "shop")
+                .userId(1001)
+                .dataFolder("data")
+                .build());
+  }
+
+  @Test
+  void namesAllObstaclesAtOnce() {
+    new NodeChecks(
+            SampleNodes.of(
+                set -> {
+                  PodSpec pod = set.getSpec().getTemplate().getSpec();
+                  set.getStatus().setUpdateRevision("b");
+                  set.getSpec()
+                      .setPersistentVolumeClaimRetentionPolicy(
+                          new StatefulSetPersistentVolumeClaimRetentionPolicy("Delete", "Retain"));
+                  pod.getContainers().add(new ContainerBuilder().withName("jmx-exporter").build());
+                  pod.getVolumes()
+                      .add(
+                          new VolumeBuilder()
+                              .withName("plugins")
+                              .withNewConfigMap()
+                              .withName("plugins")
+                              .endConfigMap()
+                              .build());
+                  pod.setHostNetwork(true);
+                }),
+            findings)
+        .run();
+
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly(
+            "pods of a former template: [kafka-0]",
+            "retention policy of claims: Delete",
+            "further containers: [jmx-exporter]",
+            "volume: plugins",
+            "options of pods: [hostNetwork]");
+    assertThat(findings.obstacles()).extracting(Obstacle::fix).doesNotContain("");
+  }
+
+  @Test
+  void refusesDataThatIsNotInOneFolderOfOneClaim() {
+    new NodeChecks(
+            SampleNodes.of(set -> set.getSpec().setVolumeClaimTemplates(List.of())), findings)
+        .run();
+    for (String folder :
+        List.of("/bitnami/kafka/a,/bitnami/kafka/b", "/tmp/logs", "/bitnami/kafka")) {
+      new NodeOptions(SampleNodes.of(set -> {}), findings).layout(0, folder);
+    }
+
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly(
+            "claim templates: []",
+            "data folder: /bitnami/kafka/a,/bitnami/kafka/b",
+            "data folder: /tmp/logs",
+            "data folder: /bitnami/kafka");
+  }
+
+  @Test
+  void keepsHeapAndVariablesOfTheUser() {
+    KafkaSpec kafka =
+        translated(
+            SampleNodes.of(
+                set -> {
+                  container(set)
+                      .setResources(
+                          new ResourceRequirementsBuilder()
+                              .addToLimits("memory", new Quantity("4Gi"))
+                              .build());
+                  container(set)
+                      .setEnv(
+                          List.of(
+                              new EnvVar(
+                                  "KAFKA_HEAP_OPTS", "-XX:MaxRAMPercentage=75 -XX:+UseZGC", null),
+                              new EnvVar("BITNAMI_DEBUG", "false", null),
+                              new EnvVar("TZ", "Europe/Oslo", null)));
+                }));
+
+    assertThat(kafka.resources().heap()).contains(DataSize.mebibytes(3072));
+    assertThat(kafka.pod())
+        .isEqualTo(
+            dev.slipway.core.model.PodSpec.builder()
+                .environment("TZ", "Europe/Oslo")
+                .environment("KAFKA_OPTS", "-XX:+UseZGC")
+                .build());
+    assertThat(findings.obstacles()).isEmpty();
+  }
+
+  @Test
+  void refusesRootAndVariablesThatNewPodsCannotHave() {
+    translated(
+        SampleNodes.of(
+            set -> {
+              container(set).getSecurityContext().setRunAsUser(0L);
+              container(set)
+                  .setEnv(
+                      List.of(
+                          new EnvVar("JMX_PORT", "5555", null),
+                          new EnvVar("KAFKA_OPTS", "-javaagent:/opt/agent.jar", null)));
+            }));
+
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly("runAsUser: 0", "variable: JMX_PORT", "JVM options: a path among them");
+  }
+
+  @Test
+  void namesArgoAndFlux() {
+    StatefulSet argo =
+        SampleNodes.of(
+                set ->
+                    set.getMetadata()
+                        .setAnnotations(
+                            Map.of(
+                                "argocd.argoproj.io/tracking-id",
+                                "store:apps/StatefulSet:shop/kafka")))
+            .set();
+    StatefulSet flux =
+        SampleNodes.of(
+                set ->
+                    set.getMetadata()
+                        .setLabels(
+                            Map.of(
+                                "helm.toolkit.fluxcd.io/name",
+                                "events",
+                                "helm.toolkit.fluxcd.io/namespace",
+                                "flux-system")))
+            .set();
+
+    assertThat(GitOps.of(List.of(argo, flux, SampleNodes.of(set -> {}).set())))
+        .extracting(tool -> tool.owner() + ": " + tool.suspension())
+        .containsExactly(
+            "Argo CD, Application store: run argocd app set store --sync-policy none, and don't sync it",
+            "Flux, HelmRelease flux-system/events: run flux suspend helmrelease events --namespace flux-system");
+  }
+}

@@ -1,0 +1,71 @@
+package dev.slipway.bitnami;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.settings.SettingsCatalog;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class SettingsTranslatorTest {
+  private final Findings findings = new Findings();
+  private final SettingsTranslator translator =
+      new SettingsTranslator(SettingsCatalog.kafkaBroker("3.9.1"), false, findings);
+
+  @Test
+  void keepsSettingsAndTheDefaultsOfKafka() {
+    BrokerSettings broker =
+        new BrokerSettings(
+            Map.of(
+                "log.retention.hours", "12", "broker.id", "100", "log.dirs", "/bitnami/kafka/data"),
+            Map.of("default.replication.factor", "1", "offsets.topic.replication.factor", "3"));
+
+    assertThat(translator.ofBrokers(Map.of("kafka-0", broker), Map.of("__consumer_offsets", 1)))
+        .isEqualTo(
+            Map.of(
+                "log.retention.hours",
+                "12",
+                "default.replication.factor",
+                "1",
+                "offsets.topic.replication.factor",
+                "1"));
+    assertThat(findings.omissions())
+        .containsExactly(
+            "the setting offsets.topic.replication.factor will be 1 in place of 3: the replicas of __consumer_offsets");
+    assertThat(findings.obstacles()).isEmpty();
+  }
+
+  @Test
+  void refusesSettingsThatNewBrokersCannotHave() {
+    Map<String, String> first =
+        new TreeMap<>(
+            Map.of(
+                "metric.reporters", "com.example.Reporter",
+                "zookeeper.metadata.migration.enable", "true",
+                "zookeeper.set.acl", "true",
+                "broker.rack", "a"));
+    Map<String, String> second = new TreeMap<>(first);
+    second.put("broker.rack", "b");
+
+    translator.ofBrokers(
+        Map.of(
+            "kafka-0",
+            new BrokerSettings(first, first),
+            "kafka-1",
+            new BrokerSettings(second, second)),
+        Map.of());
+
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly(
+            "setting metric.reporters: com.example.Reporter",
+            "setting zookeeper.metadata.migration.enable: true",
+            "setting zookeeper.set.acl: true",
+            "setting broker.rack: differs between the brokers");
+  }
+
+  @Test
+  void keepsTheDefaultsOfControllersForNewTopics() {
+    assertThat(translator.ofControllers(Map.of(), Map.of("num.partitions", "6")))
+        .isEqualTo(Map.of("num.partitions", "1"));
+  }
+}

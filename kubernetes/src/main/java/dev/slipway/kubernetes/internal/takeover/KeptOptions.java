@@ -1,0 +1,126 @@
+package dev.slipway.kubernetes.internal.takeover;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.NodeRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Finds the differences between two specifications that a takeover or its way back would not
+ * survive.
+ */
+final class KeptOptions {
+  private final List<String> differences = new ArrayList<>();
+
+  private KeptOptions() {}
+
+  /** Returns a line for each option of a specification that doesn't fit the running cluster. */
+  static List<String> differences(ForeignCluster foreign, ClusterSpec spec) {
+    KeptOptions options = new KeptOptions();
+    options.compare(foreign.spec(), spec);
+    options.versions(foreign, spec.kafka());
+    return options.differences;
+  }
+
+  private void compare(ClusterSpec running, ClusterSpec spec) {
+    same("namespaces", running, spec, ClusterSpec::namespaces);
+    same("quorum", running, spec, KeptOptions::quorum);
+    same("migration", running, spec, ClusterSpec::migration);
+    same("mesh", running, spec, ClusterSpec::mesh);
+    same("listeners", running, spec, ClusterSpec::listeners);
+    same("security", running, spec, ClusterSpec::security);
+    same("monitoring", running, spec, ClusterSpec::monitoring);
+    same("kafka.clientPort", running.kafka(), spec.kafka(), KafkaSpec::clientPort);
+    same("kafka.internalPort", running.kafka(), spec.kafka(), KafkaSpec::internalPort);
+    same("kafka.sasl", running.kafka(), spec.kafka(), KafkaSpec::sasl);
+    same("kafka.jmx", running.kafka(), spec.kafka(), KafkaSpec::jmx);
+    same("kafka.rackLabel", running.kafka(), spec.kafka(), KafkaSpec::rackLabel);
+    for (NodeRole role : NodeRole.values()) {
+      NodeLayout.nodes(running, role)
+          .ifPresent(
+              before ->
+                  NodeLayout.nodes(spec, role)
+                      .ifPresent(
+                          after -> {
+                            this.<NodeSpec>same(
+                                "number of " + role.word() + " nodes",
+                                before,
+                                after,
+                                NodeSpec::count);
+                            this.<NodeSpec>same(
+                                role.program() + ".layout", before, after, NodeSpec::layout);
+                            this.<NodeSpec>same(
+                                role.program() + ".storage", before, after, NodeSpec::storage);
+                          }));
+    }
+  }
+
+  private static String quorum(ClusterSpec spec) {
+    if (spec.quorum() instanceof ZooKeeperSpec servers) {
+      return "ZooKeeper with the chroot '"
+          + servers.chroot()
+          + "'"
+          + servers.exposure().map(exposure -> " and " + exposure).orElse("");
+    }
+    return spec.quorum() instanceof KraftSpec ? "dedicated controllers" : spec.quorum().toString();
+  }
+
+  private void versions(ForeignCluster foreign, KafkaSpec kafka) {
+    if (BrokerProtocol.of(kafka.version())
+        .filter(
+            version -> version.compareTo(BrokerProtocol.of(foreign.version()).orElseThrow()) < 0)
+        .isPresent()) {
+      add(
+          "kafka.version",
+          kafka.version(),
+          foreign.version() + " or later",
+          "use the version of the description");
+    }
+    Optional<BrokerProtocol> running = foreign.protocol().flatMap(BrokerProtocol::of);
+    if (kafka.settings().containsKey(BrokerProtocol.SETTING)
+        && running.isPresent()
+        && !BrokerProtocol.of(kafka).equals(running)) {
+      add(
+          "kafka.settings[" + BrokerProtocol.SETTING + "]",
+          kafka.settings().get(BrokerProtocol.SETTING),
+          running.get() + ", the protocol of the running brokers",
+          "change it after finish()");
+    }
+  }
+
+  private <T> void same(String place, T running, T wanted, Function<T, Object> option) {
+    if (!option.apply(running).equals(option.apply(wanted))) {
+      add(
+          place,
+          text(option.apply(wanted)),
+          text(option.apply(running)) + ", as it runs",
+          "keep it as described, and change it after finish()");
+    }
+  }
+
+  private static String text(Object value) {
+    return value instanceof Optional<?> optional
+        ? optional.map(Object::toString).orElse("none")
+        : value.toString();
+  }
+
+  private void add(String place, String value, String expectation, String fix) {
+    differences.add(
+        place
+            + ": "
+            + PrintableText.of(value)
+            + " (expected: "
+            + expectation
+            + ")\n      fix: "
+            + fix);
+  }
+}

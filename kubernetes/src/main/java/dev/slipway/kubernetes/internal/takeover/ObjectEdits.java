@@ -1,0 +1,94 @@
+package dev.slipway.kubernetes.internal.takeover;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The requests with which a takeover changes objects that it doesn't apply. */
+public final class ObjectEdits {
+  /** The beginning of the keys of Slipway's labels and annotations. */
+  static final String OWN_KEYS = "slipway.dev/";
+
+  private ObjectEdits() {}
+
+  /** Sends a JSON merge patch, in which null removes a field. A missing object is left missing. */
+  public static void merge(Resource<?> object, Map<String, ?> patch) {
+    try {
+      object.patch(
+          new PatchContext.Builder()
+              .withPatchType(PatchType.JSON_MERGE)
+              .withFieldManager(DeploymentAnnotations.FIELD_MANAGER)
+              .build(),
+          new ObjectMapper().valueToTree(patch).toString());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
+  }
+
+  /** Returns the part of a patch that removes the matching keys. */
+  public static Map<String, @Nullable String> without(
+      Map<String, String> entries, Predicate<String> which) {
+    Map<String, @Nullable String> removals = new HashMap<>();
+    entries.keySet().stream().filter(which).forEach(key -> removals.put(key, null));
+    return removals;
+  }
+
+  /**
+   * Deletes the StatefulSet with a name if it matches, and waits until its pods have no owner.
+   *
+   * @return whether there was one
+   */
+  static boolean deleteWithoutPods(
+      KubernetesClient client,
+      StatefulSet named,
+      Predicate<StatefulSet> which,
+      ProgressTracker tracker) {
+    Resource<StatefulSet> set =
+        client
+            .apps()
+            .statefulSets()
+            .inNamespace(named.getMetadata().getNamespace())
+            .withName(named.getMetadata().getName());
+    StatefulSet there = set.get();
+    // An interrupted call may have deleted the other kind.
+    if (there == null
+        || (!which.test(there) && there.getMetadata().getDeletionTimestamp() == null)) {
+      return false;
+    }
+    set.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+    try {
+      set.waitUntilCondition(
+          Objects::isNull, TimeLimit.millis(tracker.left()), TimeUnit.MILLISECONDS);
+    } catch (KubernetesClientTimeoutException e) {
+      throw new NotReadyException(
+          FailureCode.TIMED_OUT,
+          Ownership.named(named)
+              + ": still exists (expected: deleted without its pods)\n  fix: check its finalizers, and that nothing creates it again; then repeat the call",
+          List.of(),
+          e);
+    }
+    return true;
+  }
+}

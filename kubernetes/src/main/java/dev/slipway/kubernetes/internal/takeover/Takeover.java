@@ -1,0 +1,206 @@
+package dev.slipway.kubernetes.internal.takeover;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
+import dev.slipway.kubernetes.internal.engine.RetryLoop;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.session.TargetOptions;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Takes over a cluster of another tool, rolls that back, or finishes it. The stored state lets any
+ * call continue an interrupted one.
+ */
+public final class Takeover {
+  private final TargetOptions options;
+  private final TargetContext target;
+  private final ForeignCluster foreign;
+  private final Optional<TakeoverState> stored;
+
+  private Takeover(TargetOptions options, ForeignCluster foreign, Optional<TakeoverState> stored) {
+    this.options =
+        options
+            .forcing()
+            .on(options.platform().named(foreign.domain()))
+            .by(options.transition().takingOver());
+    this.target =
+        TargetContext.of(this.options.by(this.options.transition().holdingBeforeFinalizing()));
+    this.foreign = foreign;
+    this.stored = stored;
+  }
+
+  /** Returns a takeover that hasn't begun. */
+  public static Takeover of(TargetOptions options, ForeignCluster foreign) {
+    return new Takeover(options, foreign, Optional.empty());
+  }
+
+  /** Returns a takeover that has begun. */
+  public static Takeover of(TargetOptions options, TakeoverState state) {
+    return new Takeover(options, state.foreign(), Optional.of(state));
+  }
+
+  /** Returns a line for each option that must stay as it runs, and doesn't. */
+  public List<String> refusals(ClusterSpec spec) {
+    List<String> refusals = new ArrayList<>(KeptOptions.differences(foreign, spec));
+    stored
+        .map(TakeoverState::cluster)
+        .filter(name -> !name.equals(spec.name()))
+        .ifPresent(
+            name ->
+                refusals.add(
+                    "name: "
+                        + spec.name()
+                        + " (expected: "
+                        + name
+                        + ", with which the takeover has begun)\n      fix: keep the name, or call rollBack() first"));
+    return refusals;
+  }
+
+  /** Returns the changes that {@link #run} would make. */
+  public Changes diff(ClusterSpec spec) {
+    TakeoverPlan takeover = TakeoverPlan.of(foreign, spec, target);
+    if (stored.isEmpty()) {
+      new Adoption(target, takeover, target.begin()).requirePossible();
+    }
+    boolean isAdopted =
+        stored.isPresent()
+            && foreign.all(StatefulSet.class).stream()
+                .map(set -> target.client().resource(set).get())
+                .allMatch(set -> set == null || Ownership.isOf(spec.name(), set));
+    return isAdopted
+        ? ClusterDeployer.diff(takeover.plan().spec(), target)
+        : takeover.changes(target.providers().json());
+  }
+
+  /**
+   * Adopts the objects and replaces the pods. Nothing that the former pods can't read is written.
+   */
+  public void run(ClusterSpec spec) {
+    TakeoverPlan takeover = TakeoverPlan.of(foreign, spec, target);
+    ProgressTracker tracker = target.begin();
+    Adoption adoption = new Adoption(target, takeover, tracker);
+    if (stored.isEmpty()) {
+      adoption.requirePossible();
+    }
+    TakeoverState state =
+        new TakeoverState(
+            spec.name(), TakeoverState.Phase.REPLACING, takeover.holdsProtocol(), foreign);
+    holdingLease(
+        state,
+        "the takeover",
+        tracker,
+        lease -> {
+          state.write(target);
+          tracker.report("adopt", "the way back is stored");
+          adoption.run();
+        });
+    ClusterDeployer.deploy(takeover.plan().spec(), target).close();
+    holdingLease(
+        state,
+        "the takeover",
+        tracker,
+        lease -> {
+          // Another caller may have rolled it back since the deployment.
+          if (current().filter(now -> now.phase() == TakeoverState.Phase.REPLACING).isPresent()) {
+            state.in(TakeoverState.Phase.REPLACED).write(target);
+          }
+        });
+  }
+
+  /** Restores the former objects and pods. */
+  public void rollBack() {
+    TakeoverState state = stored.orElseThrow().in(TakeoverState.Phase.ROLLING_BACK);
+    ProgressTracker tracker = target.begin();
+    String purpose = "the way back of the takeover";
+    holdingLease(
+        state,
+        purpose,
+        tracker,
+        lease -> {
+          state.write(target);
+          new WayBack(target, state, tracker, () -> lease.requireHeld(List.of(purpose))).run();
+          state.delete(target);
+        });
+  }
+
+  /**
+   * Closes the way back, and finalizes the upgrade of Kafka.
+   *
+   * @param detach the work that keeps the other tool from changing the cluster
+   */
+  public <T> T finish(Supplier<T> detach) {
+    TakeoverState state = stored.orElseThrow().in(TakeoverState.Phase.FINISHING);
+    ProgressTracker tracker = target.begin();
+    ClusterSpec deployed =
+        DeployedSpec.read(target, state.cluster(), foreign.spec().namespaces().kafka())
+            .orElseThrow(
+                () ->
+                    new ApplyException(
+                        FailureCode.NOT_FOUND,
+                        "Cluster '"
+                            + state.cluster()
+                            + "': no stored specification (expected: that of the takeover)\n  fix: call takeOver(...) again, or rollBack()"));
+    holdingLease(state, "the end of the takeover", tracker, lease -> state.write(target));
+    T result = detach.get();
+    tracker.report("finish", "the release is detached");
+    // A repeated deployment has recorded the features of the new version, which Kafka doesn't use
+    // yet.
+    new DeploymentAnnotations(target.client(), Planner.adopt(deployed, foreign.facts()))
+        .write(DeploymentAnnotations.AnnotationKey.FEATURES, Set.of());
+    ClusterDeployer.deploy(
+            state.holdsProtocol()
+                ? MigrationCopies.withoutSetting(deployed, BrokerProtocol.SETTING)
+                : deployed,
+            TargetContext.of(options))
+        .close();
+    state.delete(target);
+    return result;
+  }
+
+  private Optional<TakeoverState> current() {
+    return TakeoverState.read(target, foreign.spec().namespaces().kafka(), foreign.release());
+  }
+
+  private void holdingLease(
+      TakeoverState state, String purpose, ProgressTracker tracker, Consumer<ClusterLease> work) {
+    try (ClusterLease lease =
+        target.lease(
+            Planner.adopt(
+                foreign.spec().toBuilder().name(state.cluster()).build(), foreign.facts()),
+            purpose)) {
+      lease.awaitExpiry(tracker);
+      lease.takeInTurn(tracker);
+      if (state.phase() != TakeoverState.Phase.FINISHING
+          && current().filter(now -> now.phase() == TakeoverState.Phase.FINISHING).isPresent()) {
+        throw new ApplyException(
+            FailureCode.UNSUPPORTED_CHANGE,
+            "Cluster '"
+                + state.cluster()
+                + "': finish() has begun, so the way back is closed; nothing was changed\n  fix: call finish() again");
+      }
+      RetryLoop.of(
+          tracker,
+          () -> {
+            work.accept(lease);
+            return true;
+          });
+    }
+  }
+}
