@@ -53,6 +53,22 @@ public final class ClusterIds {
    * generates the id.
    */
   Optional<Identity> of(ClusterSpec spec, RunningCluster running) {
+    OptionalInt members = initialMembers(spec);
+    if (members.isEmpty()) {
+      return Optional.empty();
+    }
+    return running
+        .identity()
+        .or(() -> ofVolumes(spec))
+        .or(() -> Optional.of(new Identity(drawn, members.getAsInt())))
+        .map(known -> new Identity(known.id(), admitted.orElse(known.members())));
+  }
+
+  /**
+   * Returns the number of members of a new KRaft quorum: 0 if its members can't change, and empty
+   * for a cluster with ZooKeeper.
+   */
+  public static OptionalInt initialMembers(ClusterSpec spec) {
     int controllers;
     Optional<KraftSpec> dedicated = MigrationSpec.controllersOf(spec);
     if (dedicated.isPresent()) {
@@ -60,13 +76,9 @@ public final class ClusterIds {
     } else if (spec.quorum() instanceof CombinedKraft) {
       controllers = spec.kafka().brokers();
     } else {
-      return Optional.empty();
+      return OptionalInt.empty();
     }
-    return running
-        .identity()
-        .or(() -> ofVolumes(spec))
-        .or(() -> Optional.of(new Identity(drawn, canChange(spec) ? controllers : 0)))
-        .map(known -> new Identity(known.id(), admitted.orElse(known.members())));
+    return OptionalInt.of(canChange(spec) ? controllers : 0);
   }
 
   /** Sets the id for new controllers, which replace the ZooKeeper that has generated it. */

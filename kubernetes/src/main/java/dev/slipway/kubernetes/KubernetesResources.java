@@ -1,0 +1,96 @@
+package dev.slipway.kubernetes;
+
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.kubernetes.internal.observe.ClusterIds;
+import dev.slipway.kubernetes.manifest.Manifests;
+import dev.slipway.kubernetes.manifest.ServerVersion;
+import dev.slipway.kubernetes.render.KubernetesRenderer;
+import dev.slipway.kubernetes.spi.ProviderSource;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.UUID;
+
+/**
+ * Renders the manifests of a specification without a Kubernetes cluster. The same arguments give
+ * the same text.
+ *
+ * <pre>{@code
+ * String yaml = KubernetesResources.manifests(spec, "1.31").toYaml();
+ * }</pre>
+ *
+ * <p>The manifests are those of a new cluster, in the DNS domain {@code cluster.local}, for the
+ * newest version of its mesh. Exposures must name their hosts and NodePorts. For other {@link
+ * KubernetesFacts}, and for patches, use {@link Planner} and {@link KubernetesRenderer}.
+ *
+ * <p>All controllers of the specification form the initial KRaft quorum. Change their number only
+ * with {@link KubernetesTarget#deploy}: added controllers could otherwise form a quorum without the
+ * metadata.
+ */
+public final class KubernetesResources {
+  private KubernetesResources() {}
+
+  /**
+   * Renders the manifests of a cluster. With KRaft, the cluster id is derived from the namespace
+   * and the name. Clusters that share both have the same id, so Kafka can't detect that their
+   * volumes or addresses were mixed up. A cluster that {@link KubernetesTarget} has created has a
+   * random id. In both cases, {@linkplain #manifests(ClusterSpec, String, String) set the id}.
+   *
+   * @param kubernetesVersion the version of the API server, such as {@code 1.31}
+   * @throws IllegalArgumentException if the version is invalid or older than 1.20
+   * @throws dev.slipway.core.problem.InvalidPlanException if the specification can't be planned
+   */
+  @CheckReturnValue
+  public static Manifests manifests(ClusterSpec spec, String kubernetesVersion) {
+    return manifests(spec, kubernetesVersion, derivedClusterId(spec));
+  }
+
+  /**
+   * Renders the manifests of a cluster with a given cluster id.
+   *
+   * @param kubernetesVersion the version of the API server, such as {@code 1.31}
+   * @param clusterId the id of a KRaft cluster, such as a result of Kafka's {@code
+   *     Uuid.randomUuid()}. It must stay the same as long as the data exists. ZooKeeper generates
+   *     its own id.
+   * @throws IllegalArgumentException if the version is invalid or older than 1.20
+   * @throws dev.slipway.core.problem.InvalidPlanException if the specification can't be planned, or
+   *     the id is invalid
+   */
+  @CheckReturnValue
+  public static Manifests manifests(ClusterSpec spec, String kubernetesVersion, String clusterId) {
+    ServerVersion version = ServerVersion.of(kubernetesVersion);
+    if (version.compareTo(ServerVersion.OLDEST) < 0) {
+      throw new IllegalArgumentException(
+          "version of Kubernetes: "
+              + version
+              + " (expected: "
+              + ServerVersion.OLDEST
+              + " or later)");
+    }
+    // The objects of the Prometheus operator are rendered only if the specification requests them.
+    KubernetesFacts.Builder facts = KubernetesFacts.builder().prometheusOperator(true);
+    ClusterIds.initialMembers(spec)
+        .ifPresent(members -> facts.clusterId(clusterId).quorumMembers(members));
+    return KubernetesRenderer.render(
+        Planner.plan(spec, facts.build()),
+        version,
+        ProviderSource.of(KubernetesResources.class.getClassLoader()));
+  }
+
+  /** Returns 16 bytes in URL-safe Base64. The result must never change, since volumes store it. */
+  private static String derivedClusterId(ClusterSpec spec) {
+    UUID hash =
+        UUID.nameUUIDFromBytes(
+            (spec.namespaces().kafka() + "/" + spec.name()).getBytes(StandardCharsets.UTF_8));
+    // Without its first bit, the id can't begin with a hyphen, which Kafka's tools take for an
+    // option.
+    ByteBuffer bytes =
+        ByteBuffer.allocate(16)
+            .putLong(hash.getMostSignificantBits() & Long.MAX_VALUE)
+            .putLong(hash.getLeastSignificantBits());
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+  }
+}
