@@ -159,6 +159,12 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * settings or a newer Kafka. Controllers instead of ZooKeeper migrate the data to KRaft. Another
    * cluster, and a second deployment at the same time, are refused. If unspecified, the cluster has
    * a temporary folder, which is deleted when the deployment is closed.
+   *
+   * <p>The nodes are shut down cleanly. A newer Kafka enables its features as in a new cluster. A
+   * migration starts the whole cluster once to check the metadata, and once for each phase. Its
+   * rollback needs no phase {@code BROKER_ROLLBACK}; if the stores differed, it keeps the data of
+   * the controllers in a folder {@code controllers-before-rollback-…}. Kafka splits {@code
+   * log.dirs} at commas, so that setting is relative if the path has one.
    */
   @CheckReturnValue
   public EmbeddedTarget dataIn(Path folder) {
@@ -170,6 +176,11 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * {@code slipway/servers} in {@code XDG_CACHE_HOME} or in {@code ~/.cache}. If that can't be
    * written to, or the user has no home folder, it is the user's own folder in the machine's
    * temporary folder.
+   *
+   * <p>Each start compares the checksums of the jars, and replaces damaged ones. Native compression
+   * libraries are unpacked here if the temporary folder is mounted {@code noexec}. If this folder
+   * is too, the cluster is refused, since its brokers couldn't handle snappy and zstd. If the path
+   * contains the separator of class paths, there is no class-data archive.
    */
   @CheckReturnValue
   public EmbeddedTarget cacheIn(Path folder) {
@@ -195,6 +206,11 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    *
    * <p>The heap is set by the specification's {@code resources}: a JVM that hosts several nodes has
    * the sum of their heaps.
+   *
+   * <p>The default heap is enough for four producers of the largest records at a time, but at most
+   * half of the machine's memory. It also follows from {@code replica.fetch.response.max.bytes},
+   * {@code max.message.bytes} of the specified topics, the number of fetchers, and the buffer of
+   * the log cleaner.
    *
    * @throws IllegalArgumentException if it is less than 1 MiB, with which no broker can respond
    */
@@ -225,6 +241,12 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * Gives each cluster a new child JVM, which ends with it. If unspecified, the JVM waits a minute
    * for a cluster of the same kind, which then starts in half the time. The setting {@code
    * slipway.warm-start=false} has this effect for a whole JVM.
+   *
+   * <p>Clusters are of the same kind if they have the same version of Kafka, the same memory and
+   * the same settings of ZooKeeper. At most two JVMs wait, and they end with their parent. A JVM
+   * also ends after 25 clusters, or if a node has failed in it. A cluster always has a JVM of its
+   * own with {@link #oneProcessPerNode()}, {@link #dataIn}, {@link #reused()} or {@link #plugins},
+   * and if it is secured and has ZooKeeper.
    */
   @CheckReturnValue
   public EmbeddedTarget withoutWarmStart() {

@@ -57,6 +57,9 @@ public final class ClusterExtension extends ClusterLifecycle {
    * Deploys the cluster to this target, and ignores the target that the run has selected. Equal
    * specifications share a cluster only if their targets are equal.
    *
+   * <p>Two different clusters of a session can't have the same name and namespace on a target: the
+   * second is refused, since the end of either would end both.
+   *
    * @param <D> the type of deployment that the target returns
    */
   public <D extends Deployment> TypedClusterExtension<D> on(Target<D> target) {
@@ -133,6 +136,11 @@ public final class ClusterExtension extends ClusterLifecycle {
    *
    * <p>This is supported for clusters on the target that the run has selected, with {@link
    * Sharing#SESSION}. Configure reuse of a target that is set by {@link #on} on the target itself.
+   *
+   * <p>It can't be combined with {@link #oneProcessPerNode()} or {@link #keepOnFailure()}. Stopping
+   * a node is refused while another run uses the cluster; killing and pausing always are. Ids of
+   * finished transactions stay listed between runs. With Kafka 3.9, so do the groups of Kafka
+   * Connect and of schema registries, which can't be listed for deletion.
    *
    * @throws ExtensionConfigurationException if reuse is not supported for this configuration
    */

@@ -329,6 +329,10 @@ public final class KubernetesDeployment implements Deployment {
    * members, and each port must refuse it. This needs {@code create} and {@code delete} on {@code
    * pods} and {@code get} on {@code pods/log} in the brokers' namespace; without these permissions,
    * the result is inconclusive.
+   *
+   * <p>Each forwarded connection is a TLS connection to the API server, and the JDK caches up to
+   * 20,480 TLS sessions for a day. A program that verifies all day can limit that memory with
+   * {@code -Djavax.net.ssl.sessionCacheSize=100}.
    */
   @Override
   @CheckReturnValue
@@ -390,6 +394,12 @@ public final class KubernetesDeployment implements Deployment {
    * While one is stopped, its StatefulSet is deleted, so that Kubernetes does not restart any pod
    * of that kind. Each of these methods changes the cluster, and throws an {@link ApplyException}
    * while a deployment is changing it.
+   *
+   * <p>If this JVM ends meanwhile, the next deployment creates the StatefulSet again, and a
+   * deletion finds the pods. While a node is stopped, changes of the number of ZooKeeper servers or
+   * controllers, and of the volumes of nodes of its kind, are refused. Starting one of several
+   * stopped nodes needs {@code create} on {@code pods}. Starting a ZooKeeper server waits until it
+   * has joined the quorum.
    */
   @Override
   public Collection<? extends ClusterNode> nodes() {

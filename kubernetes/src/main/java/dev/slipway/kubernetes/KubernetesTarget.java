@@ -225,6 +225,12 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * --service-node-port-range}. Ports outside the range are then refused during planning. If
    * unspecified, the range is requested from the API server before anything is changed.
    *
+   * <p>The API server doesn't publish the range, and a dry run doesn't check it. So if the
+   * specification names NodePorts, the range is read from the error for a Service with an invalid
+   * port. That needs {@code create} of {@code services}, in {@code default} if the namespace
+   * doesn't exist yet. Without the permission, a port outside the range is rejected when its
+   * Service is applied.
+   *
    * @throws IllegalArgumentException if the ports are not a valid range
    */
   @CheckReturnValue
@@ -354,6 +360,11 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * Copies the metadata of a cluster with ZooKeeper into child JVMs of this machine, and migrates
    * the copy to KRaft. No record is read, and the cluster isn't changed. Needs the artifact {@code
    * slipway-embedded}.
+   *
+   * <p>The copy has as many brokers and controllers, but no secrets, TLS, plug-ins or settings from
+   * files. So the reported times don't include what real brokers need to restart. One JVM opens all
+   * replicas, with a file and two memory mappings for each. If the machine allows too few, this
+   * method throws and names the limit.
    *
    * @throws IllegalArgumentException if deploying the specification wouldn't begin a migration
    * @throws NotReadyException if ZooKeeper can't be read

@@ -32,7 +32,11 @@ public interface BackupStore {
    */
   void write(String name, Content content) throws IOException;
 
-  /** Opens a file for reading from its beginning. The caller closes the stream. */
+  /**
+   * Opens a file for reading from its beginning. The caller closes the stream.
+   *
+   * <p>A restore reads each file twice, since it compares the checksums first.
+   */
   InputStream read(String name) throws IOException;
 
   /** Writes the content of a file. */

@@ -140,6 +140,11 @@ public final class Istio implements MeshSpec {
    * for pods. If unspecified, the rules of 1.10 and later apply. Before 1.10 a sidecar delivers to
    * 127.0.0.1, from 1.10 on to the pod's own address.
    *
+   * <p>From 1.25 on, policies name ServiceAccounts, which don't depend on the trust domain.
+   * Otherwise, and if the name of a ServiceAccount has a dot (CVE-2026-39350), they name
+   * principals. Objects have the API version {@code v1} or {@code v1beta1}, whichever the API
+   * server serves; without a cluster, it follows from this version, or is {@code v1}.
+   *
    * @throws IllegalArgumentException if the value is not a valid version
    * @see <a href="https://istio.io/latest/blog/2021/upcoming-networking-changes/">Istio: upcoming
    *     networking changes in Istio 1.10</a>
