@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the page of embedded clusters in a browser. {@code -Dgolden.update} rewrites the screenshot
- * of the README.
+ * of {@code docs/page.md}.
  */
 @Tag("thorough")
 class PageTest {
