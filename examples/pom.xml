@@ -103,6 +103,11 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
+      <artifactId>slipway-bitnami</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
       <artifactId>slipway-tls</artifactId>
       <scope>test</scope>
     </dependency>
@@ -158,6 +163,7 @@
                 <dependency>dev.slipway:slipway-junit5</dependency>
                 <dependency>dev.slipway:slipway-k3s</dependency>
                 <dependency>dev.slipway:slipway-connect</dependency>
+                <dependency>dev.slipway:slipway-bitnami</dependency>
                 <dependency>org.apache.kafka:kafka-clients</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration>

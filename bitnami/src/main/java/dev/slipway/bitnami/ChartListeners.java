@@ -86,7 +86,7 @@ record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols)
           brokers.place() + ", listeners",
           ports.keySet(),
           "the chart's names: CLIENT for clients, INTERNAL between brokers and CONTROLLER for controllers",
-          "give the listeners these names, or restore a backup into a new cluster instead");
+          "give the listeners these names, or copy the records into a new cluster instead, such as with MirrorMaker 2");
     }
     protocols.forEach(
         (name, protocol) -> {
@@ -96,7 +96,7 @@ record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols)
                 brokers.place() + ", listener " + name,
                 protocol,
                 "PLAINTEXT or " + SASL,
-                "upgrade the release without TLS, and add secured(...) after finish(); or restore a backup into a secured cluster instead");
+                "upgrade the release without TLS, and add secured(...) after finish(); or copy the records into a secured cluster instead");
           }
         });
     return findings.obstacles().size() == before;

@@ -226,7 +226,7 @@ record Inspector(KubernetesClient client, Release release, Findings findings) {
           brokers.place() + ", process.roles",
           brokers.setting("process.roles"),
           "both roles, or a StatefulSet with the other one in the release",
-          "restore a backup into a new cluster instead");
+          "copy the records into a new cluster instead, such as with MirrorMaker 2");
     }
   }
 
@@ -240,7 +240,7 @@ record Inspector(KubernetesClient client, Release release, Findings findings) {
           brokers.place() + ", label helm.sh/chart",
           chart,
           "a version from " + FIRST_CHART + " to " + LAST_CHART,
-          "upgrade the release to such a chart, or restore a backup into a new cluster instead");
+          "upgrade the release to such a chart, or copy the records into a new cluster instead, such as with MirrorMaker 2");
     }
     HelmRelease.of(client, sets).forEach(helm -> helm.check(findings));
     for (GitOps tool : GitOps.of(sets)) {

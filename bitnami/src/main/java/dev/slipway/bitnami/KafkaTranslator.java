@@ -46,7 +46,8 @@ import javax.security.sasl.SaslException;
  */
 final class KafkaTranslator {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
-  private static final String BACKUP = "restore a backup into a new cluster instead";
+  private static final String COPY =
+      "copy the records into a new cluster instead, such as with MirrorMaker 2";
 
   private final KubernetesClient client;
   private final ChartNodes brokers;
@@ -245,7 +246,7 @@ final class KafkaTranslator {
           brokers.place() + ", ids of the brokers",
           own,
           "a first id plus the ordinal of each pod",
-          BACKUP);
+          COPY);
     }
     Set<String> others = new TreeSet<>(ids.keySet());
     Stream.concat(Stream.of(brokers), controllers.stream())
@@ -452,7 +453,7 @@ final class KafkaTranslator {
           "controllers",
           kafka.hasDynamicQuorum() ? kafka.voters() : configured,
           String.join(",", planned),
-          BACKUP);
+          COPY);
     }
     // Kafka may have changed the last character of the id when it formatted the folders.
     Optional<String> stored =

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /** Finds the obstacles in the StatefulSet, the pods and the claims of one kind of node. */
 record NodeChecks(ChartNodes nodes, Findings findings) {
-  private static final String BACKUP = "restore a backup into a new cluster instead";
+  private static final String COPY =
+      "copy the records into a new cluster instead, such as with MirrorMaker 2";
   private static final Set<String> INIT_CONTAINERS =
       Set.of("kafka-init", "prepare-config", "volume-permissions", "auto-discovery");
   private static final Set<String> CONFIG_MAP_VOLUMES =
@@ -69,7 +70,7 @@ record NodeChecks(ChartNodes nodes, Findings findings) {
     }
     if (set.getSpec().getOrdinals() != null
         && !Integer.valueOf(0).equals(set.getSpec().getOrdinals().getStart())) {
-      refuse("first ordinal", set.getSpec().getOrdinals().getStart(), "0", BACKUP);
+      refuse("first ordinal", set.getSpec().getOrdinals().getStart(), "0", COPY);
     }
   }
 
@@ -83,7 +84,7 @@ record NodeChecks(ChartNodes nodes, Findings findings) {
           "claim templates",
           templates,
           "only data, as with persistence.enabled=true and without existingClaim, logPersistence and dataLogDir",
-          BACKUP);
+          COPY);
       return;
     }
     StatefulSetPersistentVolumeClaimRetentionPolicy policy =

@@ -83,7 +83,7 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
                     nodes.place() + ", data folder",
                     dataPath,
                     "one folder at the top of the volume data",
-                    "restore a backup into a new cluster instead"));
+                    "copy the records into a new cluster instead, such as with MirrorMaker 2"));
     return layout;
   }
 

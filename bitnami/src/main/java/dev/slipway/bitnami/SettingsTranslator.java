@@ -150,7 +150,7 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, Findings f
                 at,
                 value,
                 "none, since nodes have one folder",
-                "restore a backup into a new cluster instead");
+                "copy the records into a new cluster instead, such as with MirrorMaker 2");
           } else if (key.equals("zookeeper.metadata.migration.enable")
               && Boolean.parseBoolean(value)) {
             findings.refuse(

@@ -128,9 +128,9 @@ class TakeoverClusterTest {
       assertThat(differences(settings, clients.brokerSettings(100)))
           .isSubsetOf(
               "broker.id.generation.enable",
-              "listeners",
-              "advertised.listeners",
-              "listener.security.protocol.map",
+              // Kafka's defaults require three brokers.
+              "transaction.state.log.replication.factor",
+              "transaction.state.log.min.isr",
               "zookeeper.connect");
       assertThat(release.diff(spec).isEmpty()).isTrue();
       assertRefused(
