@@ -215,6 +215,14 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
     Optional.ofNullable(nodes.template().getTerminationGracePeriodSeconds())
         .filter(seconds -> seconds > 0 && seconds != DEFAULT_GRACE_SECONDS)
         .ifPresent(seconds -> pod.gracePeriod(Duration.ofSeconds(seconds)));
+    Optional.ofNullable(nodes.template().getServiceAccountName())
+        .filter(account -> !account.equals(nodes.name()) && !account.equals("default"))
+        .ifPresent(
+            account ->
+                findings.omit(
+                    nodes.name()
+                        + ": new pods use a ServiceAccount of Slipway, without the permissions, annotations and pull secrets of "
+                        + account));
     ids(pod);
     variables(pod);
     return pod.build();

@@ -177,6 +177,11 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
       ports.add(next.build());
     }
     if (successor.isPresent()) {
+      // Old charts list the ports between ZooKeeper servers at the Service for clients too.
+      ports.removeIf(
+          port ->
+              successor.get().getSpec().getPorts().stream()
+                  .noneMatch(planned -> planned.getPort().equals(port.getPort())));
       mark(service, Map.of("ports", ports));
     } else {
       // Without the component, it would also select the controllers of a later migration.
