@@ -112,15 +112,12 @@ public record ListenerNeeds(
 
   /** Returns whether the Kubernetes node of each broker must be read. */
   public boolean placement() {
-    return needs.stream()
-        .anyMatch(
-            one ->
-                one instanceof ExposureNeeds.PortOfOwnMachine port && port.preferred().isPresent());
+    return needs.stream().anyMatch(one -> one.ownNodeAddress().isPresent());
   }
 
   /** Returns whether brokers use host ports, which some namespaces forbid. */
   public boolean hostPorts() {
-    return needs.stream().anyMatch(ExposureNeeds.PortOfOwnMachine.class::isInstance);
+    return needs.stream().anyMatch(ExposureNeeds::hostPort);
   }
 
   /** Returns the NodePorts that are requested by number. */

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
  * The requirements of an exposure, such as a NodePort for each broker. The planner meets them with
  * an {@linkplain dev.slipway.core.plan.Allotment allocation} of ports and names. On a target whose
  * nodes share one machine, every broker gets a port of its own, whatever the requirements are.
+ *
+ * <p>The planner and the targets read only the methods of this interface, and never test for a
+ * variant. A variant is a combination of these properties.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
 @JsonSubTypes({
@@ -31,6 +34,68 @@ import java.util.stream.IntStream;
   @JsonSubTypes.Type(value = ExposureNeeds.ForwardedPort.class, name = "ForwardedPort")
 })
 public sealed interface ExposureNeeds {
+
+  /** The types of Services that lead to brokers. */
+  enum ServiceType {
+    /** An address inside the Kubernetes cluster. */
+    CLUSTER_IP,
+    /** A port on every Kubernetes node. */
+    NODE_PORT,
+    /** An address that a load balancer assigns. */
+    LOAD_BALANCER,
+    /** An alias in DNS. */
+    EXTERNAL_NAME
+  }
+
+  /** Returns the type of the Services that lead to the pods. It is empty if there are none. */
+  default Optional<ServiceType> serviceType() {
+    return Optional.empty();
+  }
+
+  /** Checks whether Services of this type lead to the pods. */
+  default boolean hasServices(ServiceType type) {
+    return serviceType().equals(Optional.of(type));
+  }
+
+  /**
+   * Returns the port that clients connect to. It is empty if the target chooses it.
+   *
+   * @param ordinal the index of the pod, from 0 on
+   * @param podPort the port on which the pod listens
+   */
+  default OptionalInt clientPort(int ordinal, int podPort) {
+    return OptionalInt.of(podPort);
+  }
+
+  /** Checks whether the pods open a port of their Kubernetes nodes, without a Service. */
+  default boolean hostPort() {
+    return false;
+  }
+
+  /**
+   * Returns the type of address to advertise for the Kubernetes node on which a broker runs. It is
+   * empty if brokers advertise no such address, or the one that they read at their start.
+   */
+  default Optional<NodeAddressType> ownNodeAddress() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the host name of an additional Service that leads to all brokers. It is empty if
+   * clients bootstrap from the addresses of the brokers.
+   */
+  default Optional<String> bootstrapHost() {
+    return Optional.empty();
+  }
+
+  /**
+   * Checks whether a proxy selects the broker by the host name in the TLS handshake (SNI). The
+   * listener then needs TLS, and each broker a DNS name.
+   */
+  default boolean routedByServerName() {
+    return false;
+  }
+
   /**
    * Returns the source of the host that brokers advertise. It is empty if the exposure doesn't
    * configure a host.
@@ -178,6 +243,16 @@ public sealed interface ExposureNeeds {
     }
 
     @Override
+    public Optional<ServiceType> serviceType() {
+      return Optional.of(ServiceType.NODE_PORT);
+    }
+
+    @Override
+    public OptionalInt clientPort(int ordinal, int podPort) {
+      return offset(firstPort, ordinal);
+    }
+
+    @Override
     public <T> T match(Cases<T> cases) {
       return cases.portOnEveryMachine(this);
     }
@@ -201,6 +276,21 @@ public sealed interface ExposureNeeds {
     @Override
     public boolean machineOfOwn() {
       return true;
+    }
+
+    @Override
+    public OptionalInt clientPort(int ordinal, int podPort) {
+      return OptionalInt.of(port.orElse(podPort));
+    }
+
+    @Override
+    public boolean hostPort() {
+      return true;
+    }
+
+    @Override
+    public Optional<NodeAddressType> ownNodeAddress() {
+      return preferred;
     }
 
     @Override
@@ -247,6 +337,16 @@ public sealed interface ExposureNeeds {
     }
 
     @Override
+    public Optional<ServiceType> serviceType() {
+      return Optional.of(ServiceType.NODE_PORT);
+    }
+
+    @Override
+    public OptionalInt clientPort(int ordinal, int podPort) {
+      return port;
+    }
+
+    @Override
     public <T> T match(Cases<T> cases) {
       return cases.sharedNodePort(this);
     }
@@ -257,6 +357,11 @@ public sealed interface ExposureNeeds {
     @Override
     public boolean insideOnly() {
       return true;
+    }
+
+    @Override
+    public Optional<ServiceType> serviceType() {
+      return Optional.of(ServiceType.CLUSTER_IP);
     }
 
     @Override
@@ -288,6 +393,11 @@ public sealed interface ExposureNeeds {
     @Override
     public Optional<String> clientNamespace() {
       return Optional.of(namespace);
+    }
+
+    @Override
+    public Optional<ServiceType> serviceType() {
+      return Optional.of(ServiceType.EXTERNAL_NAME);
     }
 
     @Override
@@ -324,6 +434,11 @@ public sealed interface ExposureNeeds {
       return firstPort.isPresent() && step == 1
           ? consecutive(firstPort.getAsInt(), brokers)
           : Collections.emptySortedSet();
+    }
+
+    @Override
+    public OptionalInt clientPort(int ordinal, int podPort) {
+      return OptionalInt.of(firstPort.orElse(podPort) + ordinal * step);
     }
 
     @Override
@@ -365,6 +480,16 @@ public sealed interface ExposureNeeds {
     }
 
     @Override
+    public Optional<ServiceType> serviceType() {
+      return Optional.of(ServiceType.LOAD_BALANCER);
+    }
+
+    @Override
+    public OptionalInt clientPort(int ordinal, int podPort) {
+      return OptionalInt.of(firstPort.orElse(podPort) + ordinal * step);
+    }
+
+    @Override
     public <T> T match(Cases<T> cases) {
       return cases.loadBalancerOfOwn(this);
     }
@@ -401,6 +526,11 @@ public sealed interface ExposureNeeds {
     }
 
     @Override
+    public OptionalInt clientPort(int ordinal, int podPort) {
+      return offset(firstPort, ordinal);
+    }
+
+    @Override
     public <T> T match(Cases<T> cases) {
       return cases.forwardedPort(this);
     }
@@ -410,5 +540,9 @@ public sealed interface ExposureNeeds {
     return IntStream.range(first, first + count)
         .boxed()
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static OptionalInt offset(OptionalInt first, int ordinal) {
+    return first.isPresent() ? OptionalInt.of(first.getAsInt() + ordinal) : first;
   }
 }

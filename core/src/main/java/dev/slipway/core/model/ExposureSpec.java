@@ -10,7 +10,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
  * allocates ports and names for them.
  *
  * <p>To add an exposure, implement this interface, and register a {@link SpecKind} for it so that
- * it can be stored as JSON. On Kubernetes it also needs an {@code ExposureRenderer}.
+ * it can be stored as JSON. For Kubernetes, that provider also returns an {@code ExposureRenderer}.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonIgnoreProperties(value = "kind", allowGetters = true)

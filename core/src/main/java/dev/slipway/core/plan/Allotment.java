@@ -11,11 +11,17 @@ import java.util.OptionalInt;
  *
  * @param needs the requirements of the exposure
  * @param shares the allocation for each broker, by id
+ * @param bootstrap the Service that leads to all brokers; empty if the exposure has none
  */
-public record Allotment(ExposureNeeds needs, List<Share> shares) {
+public record Allotment(ExposureNeeds needs, List<Share> shares, Optional<Bootstrap> bootstrap) {
   /** Copies the collection. */
   public Allotment {
     shares = List.copyOf(shares);
+  }
+
+  /** Creates an allocation without a bootstrap Service. */
+  public Allotment(ExposureNeeds needs, List<Share> shares) {
+    this(needs, shares, Optional.empty());
   }
 
   /**
@@ -27,4 +33,12 @@ public record Allotment(ExposureNeeds needs, List<Share> shares) {
    * @param advertised the address that the broker advertises to clients
    */
   public record Share(Optional<String> service, OptionalInt port, Advertised advertised) {}
+
+  /**
+   * The allocation for the first connection of clients, which may reach any broker.
+   *
+   * @param service the name of the Service
+   * @param address the address that clients connect to
+   */
+  public record Bootstrap(String service, Endpoint address) {}
 }

@@ -3,6 +3,7 @@ package dev.slipway.core.plan;
 import dev.slipway.core.model.ExposureSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A listener of all brokers.
@@ -28,10 +29,18 @@ public record ListenerPlan(
   /** Returns the names of the Services that expose the listener. */
   public List<String> services() {
     return allotment.stream()
-        .flatMap(given -> given.shares().stream())
-        .flatMap(share -> share.service().stream())
+        .flatMap(
+            given ->
+                Stream.concat(
+                    given.shares().stream().flatMap(share -> share.service().stream()),
+                    given.bootstrap().map(Allotment.Bootstrap::service).stream()))
         .distinct()
         .toList();
+  }
+
+  /** Returns the address that leads to all brokers; empty if the exposure has none. */
+  public Optional<Endpoint> bootstrapAddress() {
+    return allotment.flatMap(Allotment::bootstrap).map(Allotment.Bootstrap::address);
   }
 
   /**

@@ -2,17 +2,11 @@ package dev.slipway.core.planning;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ExposureNeeds;
-import dev.slipway.core.model.ExposureNeeds.ForwardedPort;
-import dev.slipway.core.model.ExposureNeeds.GivenAddress;
-import dev.slipway.core.model.ExposureNeeds.LoadBalancerOfOwn;
-import dev.slipway.core.model.ExposureNeeds.PortOnEveryMachine;
-import dev.slipway.core.model.ExposureNeeds.ServiceOfOwn;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.EntrancePlan.Gate;
 import dev.slipway.core.planning.internal.input.ExposedPortRequest;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
@@ -44,38 +38,11 @@ final class ExposedPortPlanner {
   private static Gate endpoint(ExposedPortRequest request, int ordinal) {
     String pod = request.pods().get(ordinal);
     ExposureNeeds needs = request.needs();
-    OptionalInt dialled = dialled(needs, request.port(), ordinal);
-    boolean served =
-        needs instanceof PortOnEveryMachine
-            || needs instanceof LoadBalancerOfOwn
-            || needs instanceof ServiceOfOwn;
+    OptionalInt dialled = needs.clientPort(ordinal, request.port());
     return new Gate(
         pod,
-        served ? Optional.of(pod + "-" + request.name()) : Optional.empty(),
+        needs.serviceType().map(type -> pod + "-" + request.name()),
         request.name().equals(EntrancePlan.JMX) ? dialled.orElse(request.port()) : request.port(),
         dialled);
-  }
-
-  /**
-   * Returns the port that external clients use; empty if it isn't known yet. Other kinds of
-   * exposure are refused by the checks.
-   */
-  private static OptionalInt dialled(ExposureNeeds needs, int port, int ordinal) {
-    if (needs instanceof PortOnEveryMachine nodePort) {
-      return next(nodePort.firstPort(), ordinal);
-    }
-    if (needs instanceof LoadBalancerOfOwn balancer) {
-      return OptionalInt.of(balancer.firstPort().orElse(port) + ordinal * balancer.step());
-    }
-    if (needs instanceof GivenAddress given) {
-      return OptionalInt.of(given.firstPort().orElse(port) + ordinal * given.step());
-    }
-    return needs instanceof ForwardedPort forwarded
-        ? next(forwarded.firstPort(), ordinal)
-        : OptionalInt.of(port);
-  }
-
-  private static OptionalInt next(OptionalInt first, int ordinal) {
-    return first.isPresent() ? OptionalInt.of(first.getAsInt() + ordinal) : OptionalInt.empty();
   }
 }

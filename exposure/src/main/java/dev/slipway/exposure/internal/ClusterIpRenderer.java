@@ -9,12 +9,8 @@ import dev.slipway.kubernetes.spi.ExposureRenderer;
 import dev.slipway.kubernetes.spi.RenderContext;
 import java.util.Map;
 
-/**
- * Renders a Service of type ClusterIP for each broker. Loaded by {@link java.util.ServiceLoader}.
- */
+/** Renders a Service of type ClusterIP for each broker. */
 public final class ClusterIpRenderer implements ExposureRenderer<ClusterIpPerBroker> {
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public ClusterIpRenderer() {}
 
   @Override
   public Class<ClusterIpPerBroker> specType() {

@@ -18,11 +18,9 @@ import java.util.Map;
 
 /**
  * Renders Services of type ExternalName: one for the DNS name of each broker pod, and one for each
- * bootstrap name. Loaded by {@link java.util.ServiceLoader}.
+ * bootstrap name.
  */
 public final class ExternalNamesRenderer implements ExposureRenderer<ExternalNames> {
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public ExternalNamesRenderer() {}
 
   @Override
   public Class<ExternalNames> specType() {

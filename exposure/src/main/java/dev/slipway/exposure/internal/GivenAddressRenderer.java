@@ -9,13 +9,8 @@ import dev.slipway.kubernetes.spi.ExposureRenderer;
 import dev.slipway.kubernetes.spi.RenderContext;
 import java.util.Map;
 
-/**
- * Renders nothing, because Slipway does not manage these addresses. Loaded by {@link
- * java.util.ServiceLoader}.
- */
+/** Renders nothing, because Slipway does not manage these addresses. */
 public final class GivenAddressRenderer implements ExposureRenderer<GivenAddress> {
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public GivenAddressRenderer() {}
 
   @Override
   public Class<GivenAddress> specType() {

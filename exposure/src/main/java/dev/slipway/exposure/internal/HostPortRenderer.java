@@ -13,11 +13,9 @@ import java.util.Map;
 
 /**
  * Adds a host port for the listener to the broker pods, and places each broker on its own
- * Kubernetes node. Loaded by {@link java.util.ServiceLoader}.
+ * Kubernetes node.
  */
 public final class HostPortRenderer implements ExposureRenderer<HostPort> {
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public HostPortRenderer() {}
 
   @Override
   public Class<HostPort> specType() {

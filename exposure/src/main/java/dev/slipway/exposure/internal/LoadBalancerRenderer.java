@@ -16,10 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Renders a Service of type LoadBalancer for each broker. Loaded by {@link
- * java.util.ServiceLoader}.
- */
+/** Renders a Service of type LoadBalancer for each broker. */
 public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancerPerBroker> {
   /**
    * The annotation of {@link AddressSharing#METALLB} before MetalLB 0.14.9. Later versions read it
@@ -28,9 +25,6 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
    * @see <a href="https://metallb.io/release-notes/#version-0-14-9">MetalLB: release notes</a>
    */
   private static final String METALLB_BEFORE_0_14_9 = "metallb.universe.tf/allow-shared-ip";
-
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public LoadBalancerRenderer() {}
 
   @Override
   public Class<LoadBalancerPerBroker> specType() {

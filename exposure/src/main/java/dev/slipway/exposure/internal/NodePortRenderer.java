@@ -9,12 +9,8 @@ import dev.slipway.kubernetes.spi.ExposureRenderer;
 import dev.slipway.kubernetes.spi.RenderContext;
 import java.util.Map;
 
-/**
- * Renders a Service of type NodePort for each broker. Loaded by {@link java.util.ServiceLoader}.
- */
+/** Renders a Service of type NodePort for each broker. */
 public final class NodePortRenderer implements ExposureRenderer<NodePortPerBroker> {
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public NodePortRenderer() {}
 
   @Override
   public Class<NodePortPerBroker> specType() {

@@ -9,13 +9,8 @@ import dev.slipway.kubernetes.spi.ExposureRenderer;
 import dev.slipway.kubernetes.spi.RenderContext;
 import java.util.Map;
 
-/**
- * Renders nothing, because the forwarded ports are opened on the caller's machine. Loaded by {@link
- * java.util.ServiceLoader}.
- */
+/** Renders nothing, because the forwarded ports are opened on the caller's machine. */
 public final class PortForwardRenderer implements ExposureRenderer<PortForward> {
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public PortForwardRenderer() {}
 
   @Override
   public Class<PortForward> specType() {

@@ -11,13 +11,8 @@ import dev.slipway.kubernetes.spi.WorkloadContribution;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Renders one Service of type NodePort that forwards to the broker on the same Kubernetes node.
- * Loaded by {@link java.util.ServiceLoader}.
- */
+/** Renders one Service of type NodePort that forwards to the broker on the same Kubernetes node. */
 public final class SharedNodePortRenderer implements ExposureRenderer<SharedNodePort> {
-  /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public SharedNodePortRenderer() {}
 
   @Override
   public Class<SharedNodePort> specType() {

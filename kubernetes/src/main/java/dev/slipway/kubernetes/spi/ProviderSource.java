@@ -6,6 +6,7 @@ import dev.slipway.core.loading.ContextLoader;
 import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.MeshSpec;
+import dev.slipway.core.model.SpecKind;
 import dev.slipway.core.problem.MissingProviderException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Collections;
@@ -31,6 +32,9 @@ public final class ProviderSource {
       ContextLoader.seeing(KubernetesSerialization.class, KubernetesSerialization::new);
 
   private ProviderSource(ClassLoader loader) {
+    for (SpecKind kind : ProviderSearch.in(loader, SpecKind.class).all()) {
+      kind.exposureRenderer().ifPresent(renderer -> add(exposures, renderer(kind, renderer)));
+    }
     for (ExposureRenderer<?> found : ProviderSearch.in(loader, ExposureRenderer.class).all()) {
       add(exposures, found);
     }
@@ -125,6 +129,16 @@ public final class ProviderSource {
     Map<String, ExposureSpec> words = new LinkedHashMap<>();
     exposures.values().forEach(renderer -> words.putAll(renderer.words()));
     return Collections.unmodifiableMap(words);
+  }
+
+  private static ExposureRenderer<?> renderer(SpecKind kind, Object provided) {
+    if (provided instanceof ExposureRenderer<?> renderer && renderer.specType() == kind.type()) {
+      return renderer;
+    }
+    throw new IllegalStateException(
+        "exposureRenderer() of %s: %s (expected: an ExposureRenderer of %s)"
+            .formatted(
+                kind.getClass().getName(), provided.getClass().getName(), kind.type().getName()));
   }
 
   private static <R extends Contributor<?>> void add(Map<Class<?>, R> renderers, R found) {

@@ -8,6 +8,7 @@ import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.model.MeshSpec;
+import dev.slipway.core.model.SpecKind;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.MissingProviderException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,27 @@ class ProviderSourceTest {
         .hasMessageContaining(CustomExposure.class.getName())
         .hasMessageContaining(FirstRenderer.class.getName())
         .hasMessageContaining(SecondRenderer.class.getName());
+  }
+
+  @Test
+  void findsTheRendererOfAnExposureByItsKind(@TempDir Path folder) throws IOException {
+    register(folder, CustomKind.class);
+
+    assertThat(providerSource(folder).of(new CustomExposure())).isInstanceOf(FirstRenderer.class);
+  }
+
+  @Test
+  void refusesAKindThatReturnsNoRenderer(@TempDir Path folder) throws IOException {
+    register(folder, KindWithoutRenderer.class);
+
+    assertThatThrownBy(() -> providerSource(folder))
+        .hasMessageContainingAll(
+            KindWithoutRenderer.class.getName(), "java.lang.String", "an ExposureRenderer of");
+  }
+
+  private static void register(Path folder, Class<? extends SpecKind> kind) throws IOException {
+    Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+    Files.writeString(services.resolve(SpecKind.class.getName()), kind.getName());
   }
 
   @Test
@@ -115,4 +138,30 @@ class ProviderSourceTest {
 
   /** Another renderer for the same exposure. */
   public static final class SecondRenderer extends FirstRenderer {}
+
+  /** Registers an exposure together with its renderer. */
+  public static class CustomKind implements SpecKind {
+    @Override
+    public String kind() {
+      return "door";
+    }
+
+    @Override
+    public Class<?> type() {
+      return CustomExposure.class;
+    }
+
+    @Override
+    public Optional<Object> exposureRenderer() {
+      return Optional.of(new FirstRenderer());
+    }
+  }
+
+  /** Returns a text instead of a renderer. */
+  public static final class KindWithoutRenderer extends CustomKind {
+    @Override
+    public Optional<Object> exposureRenderer() {
+      return Optional.of("text");
+    }
+  }
 }

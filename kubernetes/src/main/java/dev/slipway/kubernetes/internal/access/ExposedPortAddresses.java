@@ -1,8 +1,6 @@
 package dev.slipway.kubernetes.internal.access;
 
-import dev.slipway.core.model.ExposureNeeds.LoadBalancerOfOwn;
-import dev.slipway.core.model.ExposureNeeds.PortOnEveryMachine;
-import dev.slipway.core.model.ExposureNeeds.ServiceOfOwn;
+import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.plan.Endpoint;
@@ -60,7 +58,7 @@ final class ExposedPortAddresses {
             .needs()
             .hostSource()
             .flatMap(source -> source.given(ordinal, firstId + ordinal));
-    if (exposedPort.needs() instanceof PortOnEveryMachine) {
+    if (exposedPort.needs().hasServices(ServiceType.NODE_PORT)) {
       int port =
           podPort
               .dialled()
@@ -76,7 +74,7 @@ final class ExposedPortAddresses {
               .orElseThrow(() -> new IOException("none of its pods runs on a Kubernetes node yet")),
           port);
     }
-    if (exposedPort.needs() instanceof LoadBalancerOfOwn) {
+    if (given.isEmpty() && exposedPort.needs().hasServices(ServiceType.LOAD_BALANCER)) {
       return new Endpoint(
           service(podPort).stream()
               .flatMap(service -> FactsReader.loadBalancerAddresses(service).stream())
@@ -87,7 +85,7 @@ final class ExposedPortAddresses {
                           "Service " + podPort.service().orElse("") + " has no address yet")),
           podPort.dialled().orElseThrow());
     }
-    if (exposedPort.needs() instanceof ServiceOfOwn) {
+    if (exposedPort.needs().hasServices(ServiceType.CLUSTER_IP)) {
       return new Endpoint(
           podPort.service().orElseThrow() + "." + namespace + ".svc." + domain, podPort.port());
     }

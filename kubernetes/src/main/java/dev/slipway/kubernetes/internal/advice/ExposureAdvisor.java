@@ -5,6 +5,7 @@ import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.internal.layout.NodeSelection;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureNeeds;
+import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.ListenerSpec;
@@ -47,7 +48,7 @@ final class ExposureAdvisor {
     ListenerNeeds requirements = ListenerNeeds.of(exposedBy(exposures));
     List<Way> ways = new ArrayList<>();
     for (int i = 0; i < requirements.names().size(); i++) {
-      ways.add(requirements.needs().get(i).match(new ExposureRater(requirements.names().get(i))));
+      ways.add(new ExposureRater(requirements.names().get(i)).rate(requirements.needs().get(i)));
     }
     ways.add(new ExposureRater(WITHOUT).forwarded());
     return new WaysIn(subject(), ways);
@@ -73,64 +74,42 @@ final class ExposureAdvisor {
   }
 
   /** Rates one exposure. */
-  private final class ExposureRater implements ExposureNeeds.Cases<Way> {
+  private final class ExposureRater {
     private final String exposure;
 
     private ExposureRater(String exposure) {
       this.exposure = exposure;
     }
 
-    @Override
-    public Way portOnEveryMachine(ExposureNeeds.PortOnEveryMachine needs) {
-      if (!(needs.host() instanceof HostSource.OfNodes)) {
-        return asGiven();
+    private Way rate(ExposureNeeds needs) {
+      if (needs.forwarded()) {
+        return forwarded();
       }
+      if (needs.machineOfOwn()) {
+        Way onOwnNodes = worst(reached(ClusterEnvironment::addressesOfOwn), freePorts(needs));
+        return needs.hostPort() ? worst(onOwnNodes, permission()) : onOwnNodes;
+      }
+      if (needs.hasServices(ServiceType.LOAD_BALANCER)) {
+        return site.balancer().value().map(this::like).orElseGet(this::firstBalancer);
+      }
+      if (needs.hostSource().isPresent()) {
+        return needs.hostSource().get() instanceof HostSource.OfNodes
+            ? atAnyNode()
+            : works("if the configured addresses lead to the brokers");
+      }
+      return works(
+          needs.clientNamespace().isPresent()
+              ? "for pods in every namespace, by DNS names in an existing one"
+              : "for pods in every namespace; for external clients only with a route to Services");
+    }
+
+    private Way atAnyNode() {
       return site.kubernetesNodes().visible()
           ? reached(ClusterEnvironment::addressesOfAny)
           : notHere(
               "brokers would advertise addresses of Kubernetes nodes, which this account may not"
                   + " list",
               "set host(...), or grant 'list' of nodes");
-    }
-
-    @Override
-    public Way portOfOwnMachine(ExposureNeeds.PortOfOwnMachine needs) {
-      return worst(reached(ClusterEnvironment::addressesOfOwn), freePorts(needs), permission());
-    }
-
-    @Override
-    public Way sharedNodePort(ExposureNeeds.SharedNodePort needs) {
-      return worst(reached(ClusterEnvironment::addressesOfOwn), freePorts(needs));
-    }
-
-    @Override
-    public Way serviceOfOwn(ExposureNeeds.ServiceOfOwn needs) {
-      return works(
-          "for pods in every namespace; for external clients only with a route to Services");
-    }
-
-    @Override
-    public Way aliasOfOwn(ExposureNeeds.AliasOfOwn needs) {
-      return works("for pods in every namespace, by DNS names in an existing one");
-    }
-
-    @Override
-    public Way forwardedPort(ExposureNeeds.ForwardedPort needs) {
-      return forwarded();
-    }
-
-    @Override
-    public Way givenAddress(ExposureNeeds.GivenAddress needs) {
-      return asGiven();
-    }
-
-    private Way asGiven() {
-      return works("if the configured addresses lead to the brokers");
-    }
-
-    @Override
-    public Way loadBalancerOfOwn(ExposureNeeds.LoadBalancerOfOwn needs) {
-      return site.balancer().value().map(this::like).orElseGet(this::firstBalancer);
     }
 
     /**

@@ -89,7 +89,7 @@ public final class RequiredPermissions {
     }
     if (plan.listeners().stream()
         .flatMap(listener -> listener.allotment().stream())
-        .anyMatch(given -> given.needs() instanceof ExposureNeeds.LoadBalancerOfOwn)) {
+        .anyMatch(given -> given.needs().hasServices(ExposureNeeds.ServiceType.LOAD_BALANCER))) {
       add(permissions, Set.of("watch"), "", "services", PodNames.namespace(plan, NodeRole.BROKER));
     }
     add(

@@ -3,14 +3,7 @@ package dev.slipway.core.planning.internal.address;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.model.ExposureNeeds;
-import dev.slipway.core.model.ExposureNeeds.AliasOfOwn;
-import dev.slipway.core.model.ExposureNeeds.ForwardedPort;
-import dev.slipway.core.model.ExposureNeeds.GivenAddress;
-import dev.slipway.core.model.ExposureNeeds.LoadBalancerOfOwn;
-import dev.slipway.core.model.ExposureNeeds.PortOfOwnMachine;
-import dev.slipway.core.model.ExposureNeeds.PortOnEveryMachine;
-import dev.slipway.core.model.ExposureNeeds.ServiceOfOwn;
-import dev.slipway.core.model.ExposureNeeds.SharedNodePort;
+import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.plan.AddressSource;
@@ -19,6 +12,7 @@ import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.Allotment.Share;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.planning.internal.input.ExposureServices;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -67,11 +61,9 @@ public final class ListenerAllocator {
    * @param port the port of the listener in each pod on Kubernetes
    */
   Allotment allocate(String listener, int index, int port, ExposureNeeds needs) {
-    List<Share> shares =
-        inputs.facts() instanceof KubernetesFacts facts
-            ? needs.match(new OnKubernetes(listener, index, port, facts))
-            : onLoopback(index, needs);
-    return new Allotment(needs, shares);
+    return inputs.facts() instanceof KubernetesFacts facts
+        ? new OnKubernetes(listener, index, port, needs, facts).allocate()
+        : new Allotment(needs, onLoopback(index, needs));
   }
 
   /**
@@ -125,61 +117,83 @@ public final class ListenerAllocator {
   }
 
   /** Allocates one listener on Kubernetes. */
-  private final class OnKubernetes implements ExposureNeeds.Cases<List<Share>> {
+  private final class OnKubernetes {
     private final String listener;
     private final int index;
     private final int listenerPort;
+    private final ExposureNeeds needs;
     private final KubernetesFacts facts;
 
-    private OnKubernetes(String listener, int index, int listenerPort, KubernetesFacts facts) {
+    /** The address of a Kubernetes node for each broker; empty if the exposure advertises none. */
+    private final List<String> nodeAddresses;
+
+    private OnKubernetes(
+        String listener, int index, int listenerPort, ExposureNeeds needs, KubernetesFacts facts) {
       this.listener = listener;
       this.index = index;
       this.listenerPort = listenerPort;
+      this.needs = needs;
       this.facts = facts;
+      this.nodeAddresses =
+          needs.hasServices(ServiceType.NODE_PORT)
+                  && needs.hostSource().orElse(null) instanceof HostSource.OfNodes nodes
+              ? ofKubernetesNodes(nodes)
+              : List.of();
     }
 
-    @Override
-    public List<Share> portOnEveryMachine(PortOnEveryMachine needs) {
-      IntFunction<Optional<String>> given = broker -> inputs.hostOfBroker(needs.host(), broker);
-      IntFunction<String> hosts =
-          needs.host() instanceof HostSource.OfNodes nodes
-              ? ofKubernetesNodes(nodes)::get
-              : broker -> given.apply(broker).orElse("");
-      AddressSource source = source(needs.host());
-      return shares(
-          broker -> {
-            String service = inputs.names().externalService(broker, listener);
-            OptionalInt port = port(needs, broker, service);
-            String host = hosts.apply(broker);
-            return new Share(
-                Optional.of(service),
-                port,
-                port.isPresent()
-                    ? atNodePort(needs, host, port.getAsInt())
-                    : new Advertised.PortOfService(host, service, source));
-          });
+    private Allotment allocate() {
+      return new Allotment(needs, shares(this::share), needs.bootstrapHost().map(this::bootstrap));
     }
 
-    private Advertised atNodePort(PortOnEveryMachine needs, String host, int port) {
-      String mapped =
-          needs.host() instanceof HostSource.OfNodes ? facts.mappedNodePorts().get(port) : null;
+    private Share share(int broker) {
+      Optional<String> service = ExposureServices.ofBroker(inputs.names(), listener, needs, broker);
+      OptionalInt port = port(broker, service);
+      return new Share(service, port, advertised(broker, service, port));
+    }
+
+    /**
+     * Allocates the bootstrap address as that of a broker before the first one. So its port stays
+     * the same when brokers are added, and differs from theirs if these differ from each other.
+     */
+    private Allotment.Bootstrap bootstrap(String host) {
+      return new Allotment.Bootstrap(
+          ExposureServices.ofBootstrap(inputs.names(), listener, needs),
+          new Endpoint(host, needs.clientPort(-1, listenerPort).orElseThrow()));
+    }
+
+    private Advertised advertised(int broker, Optional<String> service, OptionalInt port) {
+      if (needs.forwarded()) {
+        return new Advertised.Known(
+            addresses.broker(broker, index, listenerPort), addresses.source());
+      }
+      if (needs.machineOfOwn()) {
+        return needs
+            .ownNodeAddress()
+            .map(type -> atItsNode(broker, type, port.orElseThrow()))
+            .orElseGet(() -> new Advertised.OfMachine(port, service));
+      }
+      if (needs.hostSource().isPresent()) {
+        return atHost(broker, needs.hostSource().get(), service, port);
+      }
+      return needs.hasServices(ServiceType.LOAD_BALANCER)
+          ? atLoadBalancer(broker, service.orElseThrow(), port.orElseThrow())
+          : atService(service.orElseThrow(), port.orElseThrow());
+    }
+
+    /** Returns the address at a specified host, or at any Kubernetes node. */
+    private Advertised atHost(
+        int broker, HostSource hosts, Optional<String> service, OptionalInt port) {
+      String host =
+          nodeAddresses.isEmpty()
+              ? inputs.hostOfBroker(hosts, broker).orElse("")
+              : nodeAddresses.get(broker);
+      if (port.isEmpty()) {
+        return new Advertised.PortOfService(host, service.orElseThrow(), source(hosts));
+      }
+      String mapped = nodeAddresses.isEmpty() ? null : facts.mappedNodePorts().get(port.getAsInt());
       return mapped == null
-          ? new Advertised.Known(new Endpoint(host, port), source(needs.host()))
+          ? new Advertised.Known(new Endpoint(host, port.getAsInt()), source(hosts))
           : new Advertised.Known(Endpoint.parse(mapped), AddressSource.MAPPED_PORT);
-    }
-
-    @Override
-    public List<Share> portOfOwnMachine(PortOfOwnMachine needs) {
-      OptionalInt port = OptionalInt.of(needs.port().orElse(listenerPort));
-      return shares(
-          broker ->
-              new Share(
-                  Optional.empty(),
-                  port,
-                  needs
-                      .preferred()
-                      .map(kind -> atItsNode(broker, kind, port.getAsInt()))
-                      .orElseGet(() -> new Advertised.OfMachine(port, Optional.empty()))));
     }
 
     /**
@@ -198,85 +212,22 @@ public final class ListenerAllocator {
           .orElseGet(() -> new Advertised.OfPlacement(port));
     }
 
-    @Override
-    public List<Share> sharedNodePort(SharedNodePort needs) {
-      Optional<String> service = Optional.of(inputs.names().sharedService(listener));
-      OptionalInt port = needs.port().isPresent() ? needs.port() : assigned(service.get());
-      return shares(broker -> new Share(service, port, new Advertised.OfMachine(port, service)));
+    private Advertised atLoadBalancer(int broker, String service, int port) {
+      List<String> given = facts.loadBalancers().getOrDefault(service, List.of());
+      return advertisedHost(broker)
+          .filter(given::contains)
+          .or(() -> given.stream().findFirst())
+          .<Advertised>map(
+              host -> new Advertised.Known(new Endpoint(host, port), AddressSource.LOAD_BALANCER))
+          .orElseGet(() -> new Advertised.OfLoadBalancer(service, port));
     }
 
-    @Override
-    public List<Share> serviceOfOwn(ServiceOfOwn needs) {
-      return servicesIn(inputs.names().namespace(NodeRole.BROKER));
-    }
-
-    @Override
-    public List<Share> aliasOfOwn(AliasOfOwn needs) {
-      return servicesIn(needs.namespace());
-    }
-
-    /**
-     * Allocates a Service for each broker. Clients connect to its DNS name and the listener's port.
-     */
-    private List<Share> servicesIn(String namespace) {
-      return shares(
-          broker -> {
-            String service = inputs.names().externalService(broker, listener);
-            return new Share(
-                Optional.of(service),
-                OptionalInt.of(listenerPort),
-                new Advertised.Known(
-                    new Endpoint(
-                        service + "." + namespace + ".svc." + facts.clusterDomain(), listenerPort),
-                    AddressSource.SERVICE_NAME));
-          });
-    }
-
-    @Override
-    public List<Share> givenAddress(GivenAddress needs) {
-      IntFunction<Optional<String>> given = broker -> inputs.hostOfBroker(needs.host(), broker);
-      AddressSource source = source(needs.host());
-      return shares(
-          broker -> {
-            int port = needs.firstPort().orElse(listenerPort) + broker * needs.step();
-            return new Share(
-                Optional.empty(),
-                OptionalInt.of(port),
-                new Advertised.Known(new Endpoint(given.apply(broker).orElse(""), port), source));
-          });
-    }
-
-    @Override
-    public List<Share> loadBalancerOfOwn(LoadBalancerOfOwn needs) {
-      return shares(
-          broker -> {
-            String service = inputs.names().loadBalancer(broker, listener);
-            int port = needs.firstPort().orElse(listenerPort) + broker * needs.step();
-            List<String> given = facts.loadBalancers().getOrDefault(service, List.of());
-            Advertised advertised =
-                advertisedHost(broker)
-                    .filter(given::contains)
-                    .or(() -> given.stream().findFirst())
-                    .<Advertised>map(
-                        host ->
-                            new Advertised.Known(
-                                new Endpoint(host, port), AddressSource.LOAD_BALANCER))
-                    .orElseGet(() -> new Advertised.OfLoadBalancer(service, port));
-            return new Share(Optional.of(service), OptionalInt.of(port), advertised);
-          });
-    }
-
-    @Override
-    public List<Share> forwardedPort(ForwardedPort needs) {
-      return shares(
-          broker ->
-              new Share(
-                  Optional.empty(),
-                  needs.firstPort().isPresent()
-                      ? OptionalInt.of(needs.firstPort().getAsInt() + broker)
-                      : OptionalInt.empty(),
-                  new Advertised.Known(
-                      addresses.broker(broker, index, listenerPort), addresses.source())));
+    private Advertised atService(String service, int port) {
+      String namespace =
+          needs.clientNamespace().orElseGet(() -> inputs.names().namespace(NodeRole.BROKER));
+      return new Advertised.Known(
+          new Endpoint(service + "." + namespace + ".svc." + facts.clusterDomain(), port),
+          AddressSource.SERVICE_NAME);
     }
 
     /** Returns the host that the running broker advertises for this listener. */
@@ -288,16 +239,17 @@ public final class ListenerAllocator {
     }
 
     /**
-     * Returns the NodePort of a broker: the requested one, otherwise the one that the Service has,
-     * otherwise an unused one from the mapped NodePorts, if there are any. Without a port, the API
-     * server would choose any, which might not be mapped.
+     * Returns the port that clients connect to: the requested one, otherwise the NodePort that the
+     * Service has, otherwise an unused one from the mapped NodePorts, if there are any. Without a
+     * port, the API server would choose any, which might not be mapped.
      */
-    private OptionalInt port(PortOnEveryMachine needs, int broker, String service) {
-      if (needs.firstPort().isPresent()) {
-        return OptionalInt.of(needs.firstPort().getAsInt() + broker);
+    private OptionalInt port(int broker, Optional<String> service) {
+      OptionalInt requested = needs.clientPort(broker, listenerPort);
+      if (requested.isPresent() || service.isEmpty()) {
+        return requested;
       }
-      OptionalInt assigned = assigned(service);
-      return assigned.isEmpty() && mappedAndFree.hasNext()
+      OptionalInt assigned = assigned(service.get());
+      return assigned.isEmpty() && !needs.machineOfOwn() && mappedAndFree.hasNext()
           ? OptionalInt.of(mappedAndFree.next())
           : assigned;
     }

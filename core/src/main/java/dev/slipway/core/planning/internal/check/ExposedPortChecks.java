@@ -1,11 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.model.ExposureNeeds;
-import dev.slipway.core.model.ExposureNeeds.ForwardedPort;
-import dev.slipway.core.model.ExposureNeeds.GivenAddress;
-import dev.slipway.core.model.ExposureNeeds.LoadBalancerOfOwn;
-import dev.slipway.core.model.ExposureNeeds.PortOnEveryMachine;
-import dev.slipway.core.model.ExposureNeeds.ServiceOfOwn;
+import dev.slipway.core.model.ExposureNeeds.ServiceType;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.plan.EntrancePlan;
@@ -67,11 +63,10 @@ final class ExposedPortChecks {
 
   private void way(ExposedPortRequest exposedPort) {
     ExposureNeeds needs = exposedPort.needs();
-    if (!(needs instanceof PortOnEveryMachine
-        || needs instanceof LoadBalancerOfOwn
-        || needs instanceof ServiceOfOwn
-        || needs instanceof GivenAddress
-        || needs instanceof ForwardedPort)) {
+    if (needs.machineOfOwn()
+        || needs.clientNamespace().isPresent()
+        || needs.bootstrapHost().isPresent()
+        || needs.routedByServerName()) {
       problems.error(
           ProblemCode.EXPOSURE_OF_BROKERS,
           exposedPort.place(),
@@ -88,10 +83,15 @@ final class ExposedPortChecks {
   private void jmx(ExposedPortRequest exposedPort) {
     ExposureNeeds needs = exposedPort.needs();
     boolean hasFixedHost =
-        needs instanceof PortOnEveryMachine
-            || needs instanceof ForwardedPort
-            || (needs instanceof GivenAddress
-                && !(needs.hostSource().orElse(null) instanceof HostSource.OfNodes));
+        needs.forwarded()
+            || needs
+                .hostSource()
+                .filter(
+                    hosts ->
+                        hosts instanceof HostSource.OfNodes
+                            ? needs.hasServices(ServiceType.NODE_PORT)
+                            : needs.bootstrapHost().isEmpty())
+                .isPresent();
     if (!hasFixedHost || needs.namedPorts(inputs.brokers()).isEmpty()) {
       problems.error(
           ProblemCode.EXPOSURE_OF_BROKERS,

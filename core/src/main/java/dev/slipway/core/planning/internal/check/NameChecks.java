@@ -5,6 +5,7 @@ import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.planning.internal.input.ExposureServices;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.ResourceNames;
@@ -81,11 +82,15 @@ public final class NameChecks {
     return Math.max(1, Math.min(set, service));
   }
 
+  /** Returns the longest name of a Service that exposes a listener. */
   private static String service(PlanningContext inputs, int broker, ListenerSpec listener) {
-    return inputs.needs().of(listener.name()).orElseThrow()
-            instanceof ExposureNeeds.LoadBalancerOfOwn
-        ? inputs.names().loadBalancer(broker, listener.name())
-        : inputs.names().externalService(broker, listener.name());
+    ExposureNeeds needs = inputs.needs().of(listener.name()).orElseThrow();
+    if (needs.bootstrapHost().isPresent()) {
+      return ExposureServices.ofBootstrap(inputs.names(), listener.name(), needs);
+    }
+    return ExposureServices.ofBroker(inputs.names(), listener.name(), needs, broker)
+        .filter(service -> !needs.machineOfOwn())
+        .orElseGet(() -> inputs.names().externalService(broker, listener.name()));
   }
 
   private static int longest(String... names) {

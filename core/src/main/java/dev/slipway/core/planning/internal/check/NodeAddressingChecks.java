@@ -34,16 +34,16 @@ final class NodeAddressingChecks {
     for (int i = 0; i < listeners.size(); i++) {
       ExposureNeeds needs = inputs.needs().needs().get(i);
       String place = "listeners[" + listeners.get(i).name() + "].exposure";
-      if (needs instanceof ExposureNeeds.PortOfOwnMachine port) {
+      if (needs.hostPort()) {
         allowed(inputs, facts, place, listeners.get(i), problems);
-        if (port.preferred().isPresent()) {
-          advertised(inputs, place, port.preferred().get(), problems);
+        if (needs.ownNodeAddress().isPresent()) {
+          advertised(inputs, place, needs.ownNodeAddress().get(), problems);
         }
-        if (port.preferred().isPresent() && facts.machines().isEmpty()) {
+        if (needs.ownNodeAddress().isPresent() && facts.machines().isEmpty()) {
           problems.error(
               ProblemCode.NODE_ADDRESS_UNKNOWN,
               place + ".prefer",
-              port.preferred().get(),
+              needs.ownNodeAddress().get(),
               "an address of a node, but no node is known",
               "grant 'list' on nodes, or leave prefer(...) out: brokers then advertise the"
                   + " status.hostIP of their pods");
@@ -88,8 +88,7 @@ final class NodeAddressingChecks {
       PlanningContext inputs, String place, NodeAddressType preferred, ProblemList problems) {
     for (int i = 0; i < inputs.needs().needs().size(); i++) {
       ExposureNeeds other = inputs.needs().needs().get(i);
-      if (other instanceof ExposureNeeds.SharedNodePort
-          || (other instanceof ExposureNeeds.PortOfOwnMachine port && port.preferred().isEmpty())) {
+      if (other.machineOfOwn() && other.ownNodeAddress().isEmpty()) {
         problems.error(
             ProblemCode.NODE_ADDRESS_UNTOLD,
             place + ".prefer",

@@ -154,7 +154,7 @@ public final class PortChecks {
     Map<Integer, String> taken = new HashMap<>();
     for (ListenerPlan listener : listeners) {
       listener.allotment().stream()
-          .filter(given -> given.needs() instanceof ExposureNeeds.PortOfOwnMachine)
+          .filter(given -> given.needs().hostPort())
           .flatMap(given -> given.shares().stream().limit(1))
           .flatMapToInt(share -> share.port().stream())
           .forEach(
