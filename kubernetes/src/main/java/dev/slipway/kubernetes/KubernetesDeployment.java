@@ -81,7 +81,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @Override
   public String bootstrapServers() {
-    return joined(access.addresses(bootstrapListener()));
+    return bootstrap(bootstrapListener());
   }
 
   /**
@@ -123,7 +123,7 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   public Map<String, Object> clientSettingsAs(String user) {
     ClientLogin login = ClientLogin.of(plan(), user, preferredListeners());
-    return settings(login, joined(access.addresses(login.listener())));
+    return settings(login, bootstrap(login.listener()));
   }
 
   @Override
@@ -174,15 +174,22 @@ public final class KubernetesDeployment implements Deployment {
   public String bootstrapServers(String listener) {
     ListenerPlan requested = plan().listener(listener);
     if (requested.opensOutside() || requested.forwarded()) {
-      return joined(access.addresses(requested));
+      return bootstrap(requested);
     }
     return plan().brokers().stream()
         .map(broker -> broker.listener(requested.kafkaName()).advertised().toString())
         .collect(Collectors.joining(","));
   }
 
-  private static String joined(List<Endpoint> brokers) {
-    return brokers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+  /** Returns the bootstrap address of a listener if it has one, or else those of all brokers. */
+  private String bootstrap(ListenerPlan listener) {
+    return listener
+        .bootstrapAddress()
+        .map(List::of)
+        .orElseGet(() -> access.addresses(listener))
+        .stream()
+        .map(Endpoint::toString)
+        .collect(Collectors.joining(","));
   }
 
   /**

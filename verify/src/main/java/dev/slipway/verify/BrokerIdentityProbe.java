@@ -6,6 +6,7 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -61,6 +62,8 @@ final class BrokerIdentityProbe {
               ? "the address leads to another broker than the one that advertises it: addresses"
                   + " were swapped, are shared, or a proxy balances connections across the brokers"
               : "the address belongs to another cluster");
+    } catch (UnknownHostException e) {
+      return failed(begin, "no address of " + address.host(), KafkaErrors.cause(e));
     } catch (IOException e) {
       return failed(
           begin,

@@ -123,7 +123,9 @@ public record Step(Kind kind, String subject, List<Change> changes) {
      */
     UNSECURE("remove security", "everybody who reaches the brokers can read and change everything"),
     /** Makes the objects of another tool those of the cluster. */
-    ADOPT("adopt", "pods keep running; no claim is deleted");
+    ADOPT("adopt", "pods keep running; no claim is deleted"),
+    /** Applies the routes of exposures, and waits until their controller has accepted them. */
+    ROUTES("apply routes", "does not affect pods; a changed host name or gateway applies at once");
 
     private final String does;
     private final String risk;

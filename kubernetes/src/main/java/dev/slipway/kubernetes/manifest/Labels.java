@@ -104,5 +104,8 @@ public final class Labels {
   /** The value of {@link #QUORUM}. */
   public static final String DYNAMIC = "dynamic";
 
+  /** The label of a route: an object that a controller must accept. Its value is the listener. */
+  public static final String ROUTE_OF = "slipway.dev/route-of";
+
   private Labels() {}
 }

@@ -3,7 +3,10 @@ package dev.slipway.kubernetes.spi;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.kubernetes.advice.WaysIn;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Adds the objects and pod settings through which external clients reach a listener.
@@ -42,5 +45,28 @@ public interface ExposureRenderer<E extends ExposureSpec> extends Contributor<E>
    */
   default Map<String, E> words() {
     return Map.of();
+  }
+
+  /**
+   * Checks whether an exposure of {@link #words()} works in a Kubernetes cluster. If not
+   * overridden, the result is derived from the requirements of the exposure.
+   *
+   * @param expression the key in {@link #words()}, which the result repeats
+   * @param exposure its representative value
+   * @param cluster the objects of the Kubernetes cluster
+   */
+  default Optional<WaysIn.Way> check(String expression, E exposure, ClusterObjects cluster) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the reason why no controller has accepted a route yet, or empty if one has. Routes are
+   * the contributed objects with {@link RenderContext#routeMetadata}. This must be a pure function.
+   * If not overridden, every route counts as accepted.
+   *
+   * @param route the route with its status, as the API server has it
+   */
+  default Optional<String> whyNotAccepted(GenericKubernetesResource route) {
+    return Optional.empty();
   }
 }

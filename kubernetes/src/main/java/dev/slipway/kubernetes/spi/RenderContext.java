@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.spi;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -69,6 +70,16 @@ public record RenderContext(ClusterPlan plan, ServerVersion version) {
         .withNamespace(namespace(role))
         .withLabels(labels(role))
         .withAnnotations(annotations())
+        .build();
+  }
+
+  /**
+   * Returns the metadata of a route to a listener. A deployment waits until such an object is
+   * {@linkplain ExposureRenderer#whyNotAccepted accepted}.
+   */
+  public ObjectMeta routeMetadata(ListenerPlan listener, String name) {
+    return new ObjectMetaBuilder(metadata(NodeRole.BROKER, name))
+        .addToLabels(Labels.ROUTE_OF, listener.name())
         .build();
   }
 

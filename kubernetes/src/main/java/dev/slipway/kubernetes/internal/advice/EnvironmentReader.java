@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.advice;
 
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.kubernetes.advice.WaysIn;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NodeReader;
@@ -11,12 +12,15 @@ import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.mesh.Visible;
+import dev.slipway.kubernetes.spi.ClusterObjects;
+import dev.slipway.kubernetes.spi.ExposureRenderer;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,8 +69,23 @@ public final class EnvironmentReader {
       ClusterEnvironment site =
           new EnvironmentReader(target.client(), target.version(), requests)
               .site(spec.namespaces().kafka());
-      return new ExposureAdvisor(spec, site).exposures(target.providers().exposureWords());
+      Map<String, ExposureSpec> exposures = target.providers().exposureWords();
+      ClusterObjects objects = new ServedObjects(target.client());
+      Map<String, WaysIn.Way> checked = new HashMap<>();
+      exposures.forEach(
+          (expression, exposure) ->
+              check(target.providers().of(exposure), expression, exposure, objects)
+                  .ifPresent(result -> checked.put(expression, result)));
+      return new ExposureAdvisor(spec, site).exposures(exposures, checked);
     }
+  }
+
+  private static <E extends ExposureSpec> Optional<WaysIn.Way> check(
+      ExposureRenderer<E> renderer,
+      String expression,
+      ExposureSpec exposure,
+      ClusterObjects objects) {
+    return renderer.check(expression, renderer.specType().cast(exposure), objects);
   }
 
   private ClusterEnvironment site(String namespace) {

@@ -39,16 +39,19 @@ final class ExposureAdvisor {
   }
 
   /**
-   * Rates each exposure for the brokers of the specification, whatever the specification exposes
-   * itself.
+   * Rates exposures by their requirements.
    *
-   * @param exposures the exposures to rate, by their names
+   * @param exposures the exposures, by the expressions that create them
+   * @param checked the results of the exposures that their renderers have checked themselves
    */
-  WaysIn exposures(Map<String, ExposureSpec> exposures) {
+  WaysIn exposures(Map<String, ExposureSpec> exposures, Map<String, Way> checked) {
     ListenerNeeds requirements = ListenerNeeds.of(exposedBy(exposures));
     List<Way> ways = new ArrayList<>();
     for (int i = 0; i < requirements.names().size(); i++) {
-      ways.add(new ExposureRater(requirements.names().get(i)).rate(requirements.needs().get(i)));
+      String expression = requirements.names().get(i);
+      Way known = checked.get(expression);
+      ways.add(
+          known != null ? known : new ExposureRater(expression).rate(requirements.needs().get(i)));
     }
     ways.add(new ExposureRater(WITHOUT).forwarded());
     return new WaysIn(subject(), ways);

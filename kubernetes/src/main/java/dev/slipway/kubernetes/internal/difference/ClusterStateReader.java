@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.UnusedVolumes;
+import dev.slipway.kubernetes.internal.listener.Routes;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -53,6 +54,7 @@ public final class ClusterStateReader {
 
   private Difference read(RenderedPlan rendered, Predicate<ExistingObjects> migratesMesh) {
     ClusterPlan plan = rendered.plan();
+    Routes.of(target, plan, rendered.manifests()).requireServed();
     ExistingObjects observed =
         ExistingObjects.read(
             target.client(), requests, target.version(), plan.name(), PodNames.namespaces(plan));

@@ -101,6 +101,9 @@ public record Difference(
     if (object instanceof Service) {
       return Ownership.isAlias(object) ? Kind.ALIASES : Kind.SERVICES;
     }
+    if (Ownership.routedListener(object).isPresent()) {
+      return Kind.ROUTES;
+    }
     if (object instanceof Secret secret && CredentialSecrets.isOne(secret)) {
       return Kind.CREDENTIALS;
     }

@@ -11,6 +11,7 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.listener.UnresolvedNames;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -144,6 +145,7 @@ public final class ClusterDeployer {
 
         boolean complete = reconcile(stage, access);
         if (complete && stage.isLast() && !hasOtherAddresses(access.plan())) {
+          UnresolvedNames.report(access.plan(), context.requests(), context.tracker());
           return access;
         }
         requireTime();

@@ -11,6 +11,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.observe.BrokerListeners;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,8 @@ final class AddressVerifier {
       return met.getAsInt() == broker
           ? Optional.empty()
           : Optional.of("broker " + met.getAsInt() + " responds");
+    } catch (UnknownHostException e) {
+      return Optional.of("the name doesn't resolve yet");
     } catch (IOException e) {
       return Optional.of(e.toString());
     }

@@ -1,14 +1,19 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.model.ExposureNeeds.ServiceType;
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -27,9 +32,49 @@ public final class LoadBalancerAwaiter {
 
   /** Waits until every Service of the plan that needs an address has one. */
   public void await(ClusterPlan plan) {
-    for (String service : plan.lateServices()) {
-      tracker.report(
-          "advertise", "Service " + service + " has no address yet; brokers run without it");
+    await(
+        plan,
+        plan.lateServices(),
+        "; brokers run without it",
+        "; the brokers run, and advertise their other addresses");
+  }
+
+  /** Waits until the load balancers behind DNS names have addresses. */
+  public void awaitNamed(ClusterPlan plan) {
+    await(plan, pendingNamed(plan), "", "");
+  }
+
+  /** Returns the Services of the load balancers behind DNS names that have no address. */
+  public List<String> pendingNamed(ClusterPlan plan) {
+    List<String> pending = new ArrayList<>();
+    for (ListenerPlan listener : plan.listeners()) {
+      listener
+          .allotment()
+          .filter(given -> given.needs().hasServices(ServiceType.LOAD_BALANCER))
+          .ifPresent(
+              given ->
+                  pending.addAll(
+                      given.needs().hostSource().isPresent()
+                          ? listener.services()
+                          : given.bootstrap().map(Allotment.Bootstrap::service).stream().toList()));
+    }
+    if (!pending.isEmpty()) {
+      client
+          .services()
+          .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
+          .withLabels(Ownership.selector(plan.name()))
+          .list()
+          .getItems()
+          .stream()
+          .filter(service -> !FactsReader.loadBalancerAddresses(service).isEmpty())
+          .forEach(service -> pending.remove(service.getMetadata().getName()));
+    }
+    return pending;
+  }
+
+  private void await(ClusterPlan plan, List<String> services, String meanwhile, String afterwards) {
+    for (String service : services) {
+      tracker.report("advertise", "Service " + service + " has no address yet" + meanwhile);
       try {
         client
             .services()
@@ -48,8 +93,9 @@ public final class LoadBalancerAwaiter {
                 + service
                 + " has no address within "
                 + tracker.limit().toSeconds()
-                + " s (expected: one from a load balancer); the brokers run, and advertise their"
-                + " other addresses\n"
+                + " s (expected: one from a load balancer)"
+                + afterwards
+                + "\n"
                 + "  fix: check the events of the Service for the reason, then deploy again",
             List.of(),
             e);

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.observe;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.Visible;
 import dev.slipway.kubernetes.spi.ProviderSource;
@@ -62,7 +63,11 @@ public final class ContributedObjects {
                         .withLabels(Ownership.selector(cluster))
                         .list())
             .value()
-            .ifPresent(list -> found.addAll(list.getItems()));
+            .ifPresent(
+                list ->
+                    list.getItems().stream()
+                        .filter(ContributedObjects::isRendered)
+                        .forEach(found::add));
       }
     }
     return found;
@@ -79,5 +84,11 @@ public final class ContributedObjects {
                 ? Stream.concat(providers.monitoringKinds(), Stream.of(MONITORING_WORKLOAD))
                 : Stream.<ServedKind>of())
         .flatMap(kinds -> kinds);
+  }
+
+  /** Users write Ingresses and NetworkPolicies too, and may give them the label of the cluster. */
+  private static boolean isRendered(HasMetadata object) {
+    return !object.getApiVersion().startsWith("networking.k8s.io/")
+        || Labels.SLIPWAY.equals(object.getMetadata().getLabels().get(Labels.MANAGED_BY));
   }
 }

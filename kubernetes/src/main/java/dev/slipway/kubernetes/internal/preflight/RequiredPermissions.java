@@ -6,10 +6,13 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.manifest.ServerVersion;
+import io.fabric8.kubernetes.api.Pluralize;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceRule;
@@ -20,6 +23,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -63,7 +67,10 @@ public final class RequiredPermissions {
         }
       } else {
         String namespace = object.getMetadata().getNamespace();
-        add(permissions, OF_OBJECTS, group(object), object.getPlural(), namespace);
+        add(permissions, OF_OBJECTS, group(object), resource(object), namespace);
+        if (Ownership.routedListener(object).isPresent()) {
+          add(permissions, Set.of("watch"), group(object), resource(object), namespace);
+        }
       }
     }
     ClusterPlan plan = rendered.plan();
@@ -106,7 +113,7 @@ public final class RequiredPermissions {
     Set<Permission> permissions = new LinkedHashSet<>();
     for (HasMetadata object : objects) {
       String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
-      add(permissions, Set.of("delete"), group(object), object.getPlural(), namespace);
+      add(permissions, Set.of("delete"), group(object), resource(object), namespace);
     }
     return permissions;
   }
@@ -114,7 +121,7 @@ public final class RequiredPermissions {
   /** Returns the permission that applying an object requires. */
   public static Permission toApply(HasMetadata object) {
     String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
-    return new Permission("patch", group(object), object.getPlural(), namespace);
+    return new Permission("patch", group(object), resource(object), namespace);
   }
 
   private static void add(
@@ -132,6 +139,13 @@ public final class RequiredPermissions {
     String version = object.getApiVersion();
     int slash = version.indexOf('/');
     return slash < 0 ? "" : version.substring(0, slash);
+  }
+
+  /** The class of a generic object doesn't have the name of its resource. */
+  private static String resource(HasMetadata object) {
+    return object instanceof GenericKubernetesResource
+        ? Pluralize.toPlural(object.getKind().toLowerCase(Locale.ROOT))
+        : object.getPlural();
   }
 
   /**

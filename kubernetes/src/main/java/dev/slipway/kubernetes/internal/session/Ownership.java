@@ -5,6 +5,7 @@ import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -43,6 +44,12 @@ public final class Ownership {
   /** Checks whether the object gives brokers a name in a namespace of clients. */
   public static boolean isAlias(HasMetadata object) {
     return owner(object).containsKey(Labels.ALIAS_OF);
+  }
+
+  /** Returns the listener to which an object routes connections; empty if it is no route. */
+  public static Optional<String> routedListener(HasMetadata object) {
+    return Optional.ofNullable(object.getMetadata().getLabels())
+        .map(labels -> labels.get(Labels.ROUTE_OF));
   }
 
   /**

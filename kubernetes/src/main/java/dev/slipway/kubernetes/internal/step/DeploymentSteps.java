@@ -22,6 +22,7 @@ public final class DeploymentSteps {
           new DrainBrokers(),
           new AllowMixedMesh(),
           new ApplyServices(),
+          new ApplyRoutes(),
           new IssueCredentials(),
           new UpdatePermissions(),
           new BeginMigrationPhase(),
@@ -34,6 +35,7 @@ public final class DeploymentSteps {
           new UpdateSecurity(),
           new ApplyMonitoring(),
           new ConfigureBrokers(),
+          new AwaitExposures(),
           new UpdateListeners(),
           new ApplyMeshPolicies(),
           new RemoveObsoleteObjects());

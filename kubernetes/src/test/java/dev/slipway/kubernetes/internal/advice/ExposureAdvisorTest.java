@@ -100,7 +100,7 @@ class ExposureAdvisorTest {
               loadBalancer,
               installedLoadBalancer,
               mayForwardPorts);
-      return new ExposureAdvisor(spec(), environment).exposures(exposures());
+      return new ExposureAdvisor(spec(), environment).exposures(exposures(), Map.of());
     }
 
     Way rating(String exposure) {

@@ -25,6 +25,8 @@ public final class KafkaErrors {
           "fewer replicas are in sync than min.insync.replicas: a broker is down or lags behind";
       case "NotLeaderOrFollowerException", "LeaderNotAvailableException" ->
           "the partition's leader is down, or has changed";
+      case "UnknownHostException" ->
+          "the name doesn't resolve from here yet: its DNS record is missing, or has not spread";
       case "ConfigException" -> "an address can't be resolved from here";
       case "InterruptedException" -> "the verification was interrupted";
       default -> "see the log of the broker";

@@ -7,6 +7,7 @@ import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.NodeAddressType;
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -16,6 +17,7 @@ import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.address.NodeAddresses;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
+import dev.slipway.core.planning.internal.input.TextSyntax;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,11 @@ public final class AdvertisedChecks {
     AdvertisedChecks checks = new AdvertisedChecks(inputs, problems);
     for (ListenerPlan listener : listeners) {
       listener.allotment().ifPresent(given -> checks.source(listener, given.needs()));
+      listener.allotment().ifPresent(given -> checks.bootstrap(listener, given, listeners));
+      listener
+          .allotment()
+          .filter(given -> given.needs().routedByServerName())
+          .ifPresent(given -> checks.serverNames(listener, given));
     }
     if (inputs.facts() instanceof KubernetesFacts facts) {
       for (int i = ListenerPlanner.FIRST_EXTERNAL; i < listeners.size(); i++) {
@@ -83,6 +91,92 @@ public final class AdvertisedChecks {
           given.hosts().size() + " hosts",
           inputs.brokers() + ", one for each broker",
           "set a host for each broker, or one for all with host(...)");
+    }
+  }
+
+  /** Checks that the bootstrap address is used for nothing else. */
+  private void bootstrap(ListenerPlan listener, Allotment given, List<ListenerPlan> listeners) {
+    String place = place(listener) + ".bootstrap";
+    if (inputs.facts() instanceof LoopbackFacts && given.needs().hostSource().isEmpty()) {
+      given
+          .needs()
+          .bootstrapHost()
+          .ifPresent(
+              host ->
+                  problems.error(
+                      ProblemCode.HOST_NOT_LOCAL,
+                      place,
+                      host,
+                      "no value, since this target has no Service that leads to all brokers",
+                      "leave it out"));
+    }
+    listener
+        .bootstrapAddress()
+        .filter(
+            address ->
+                listeners.stream()
+                        .flatMap(AdvertisedChecks::addresses)
+                        .filter(address::equals)
+                        .count()
+                    > 1)
+        .ifPresent(
+            address ->
+                problems.error(
+                    ProblemCode.ADVERTISED_DUPLICATE,
+                    place,
+                    address,
+                    "an address that no broker and no other listener has",
+                    "set another host for the bootstrap address"));
+  }
+
+  private static Stream<Endpoint> addresses(ListenerPlan listener) {
+    return Stream.concat(
+        listener.bootstrapAddress().stream(),
+        listener.allotment().stream()
+            .flatMap(given -> given.shares().stream())
+            .flatMap(share -> share.advertised().whenKnown().stream()));
+  }
+
+  /** Checks that clients send the host name by which a proxy selects the broker. */
+  private void serverNames(ListenerPlan listener, Allotment given) {
+    if (inputs.facts() instanceof LoopbackFacts) {
+      return;
+    }
+    if (!listener.security().encrypts()) {
+      problems.error(
+          ProblemCode.LISTENER_SECURITY,
+          place(listener),
+          listener.exposure().orElseThrow().kind() + " with " + listener.security().protocol(),
+          "a listener with TLS, since the proxy selects the broker by the host name in the TLS handshake",
+          (inputs.security().isPresent()
+                  ? "leave plaintext(...) of the listener out"
+                  : "add secured()")
+              + ", or use loadBalancerPerBroker()");
+    }
+    given
+        .needs()
+        .bootstrapHost()
+        .ifPresent(host -> serverName(place(listener) + ".bootstrap", host));
+    given
+        .shares()
+        .get(0)
+        .advertised()
+        .hostWhenKnown()
+        .ifPresent(host -> serverName(place(listener) + ".hostTemplate", host));
+  }
+
+  /** Java sends no server name for an address, or for a name without a dot. */
+  private void serverName(String place, String host) {
+    if (TextSyntax.isHost(host)
+        && (TextSyntax.isAddress(host)
+            || !TextSyntax.isDnsSubdomain(host)
+            || host.indexOf('.') < 0)) {
+      problems.error(
+          ProblemCode.ADVERTISED_HOST_INVALID,
+          place,
+          host,
+          "a DNS name in lower case with a dot, which clients send in the TLS handshake",
+          "use names such as kafka.example.com and broker-{id}.kafka.example.com");
     }
   }
 

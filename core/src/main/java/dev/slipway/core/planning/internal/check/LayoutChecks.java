@@ -282,7 +282,12 @@ final class LayoutChecks {
             ? inputs.spec().listeners().stream()
                 .mapToInt(
                     listener ->
-                        inputs.names().loadBalancer(inputs.brokers() - 1, listener.name()).length())
+                        Math.max(
+                            inputs
+                                .names()
+                                .loadBalancer(inputs.brokers() - 1, listener.name())
+                                .length(),
+                            NameChecks.service(inputs, inputs.brokers() - 1, listener).length()))
                 .max()
                 .orElse(0)
             : 0;

@@ -83,7 +83,7 @@ public final class NameChecks {
   }
 
   /** Returns the longest name of a Service that exposes a listener. */
-  private static String service(PlanningContext inputs, int broker, ListenerSpec listener) {
+  static String service(PlanningContext inputs, int broker, ListenerSpec listener) {
     ExposureNeeds needs = inputs.needs().of(listener.name()).orElseThrow();
     if (needs.bootstrapHost().isPresent()) {
       return ExposureServices.ofBootstrap(inputs.names(), listener.name(), needs);

@@ -1,0 +1,43 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.listener.LoadBalancerAwaiter;
+import dev.slipway.kubernetes.internal.listener.Routes;
+import java.util.List;
+
+/** Waits until the routes are accepted, and the load balancers behind DNS names have addresses. */
+final class AwaitExposures implements DeploymentStep {
+  @Override
+  public List<Step> changes(Difference difference) {
+    return List.of();
+  }
+
+  @Override
+  public boolean hasWork(ClusterInspection cluster) {
+    DeployContext context = cluster.context();
+    return !routes(context, cluster.difference()).areAccepted()
+        || !loadBalancers(context).pendingNamed(cluster.plan()).isEmpty();
+  }
+
+  @Override
+  public void run(Rollout rollout) {
+    DeployContext context = rollout.context();
+    context
+        .requests()
+        .run(
+            () -> {
+              routes(context, rollout.difference()).await(context.tracker());
+              loadBalancers(context).awaitNamed(rollout.plan());
+            });
+  }
+
+  private static Routes routes(DeployContext context, Difference difference) {
+    return Routes.of(
+        context.target(), difference.rendered().plan(), difference.rendered().manifests());
+  }
+
+  private static LoadBalancerAwaiter loadBalancers(DeployContext context) {
+    return new LoadBalancerAwaiter(context.client(), context.tracker());
+  }
+}
