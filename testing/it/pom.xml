@@ -207,6 +207,11 @@
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-model-networking</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-rbac</artifactId>
       <scope>test</scope>
     </dependency>
@@ -404,7 +409,8 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>cluster,mesh</excludedGroups>
+              <!-- Tests on Kubernetes with the tag hosts-file need the names in that file. -->
+              <excludedGroups>cluster &amp; !hosts-file,mesh</excludedGroups>
             </configuration>
           </execution>
           <!-- The tests on Kubernetes run in threads of one JVM, and resolve host names. -->
@@ -414,7 +420,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <excludedGroups>!cluster &amp; !mesh</excludedGroups>
+              <excludedGroups>!cluster &amp; !mesh,hosts-file</excludedGroups>
               <forkCount>1</forkCount>
               <!-- By default, the JDK keeps 20,480 TLS sessions, one for each forwarded connection. -->
               <argLine>${surefire.argLine} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>

@@ -106,8 +106,8 @@ class SpecJsonTest {
         .hasMessage(
             "$.spec.listeners[0].exposure.kind: \"balloon\" (expected: one of"
                 + " cluster-ip-per-broker, external-names, given, host-port,"
-                + " load-balancer-per-broker, node-port-per-broker, port-forward, shared-node-port;"
-                + " exposures come with the artifact dev.slipway:slipway-exposure)");
+                + " load-balancer-per-broker, node-port-per-broker, port-forward, shared-node-port,"
+                + " tls-passthrough; exposures come with the artifact dev.slipway:slipway-exposure)");
   }
 
   @Test

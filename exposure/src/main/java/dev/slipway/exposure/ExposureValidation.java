@@ -1,8 +1,12 @@
 package dev.slipway.exposure;
 
+import dev.slipway.core.model.TextFormat;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 
 /** Checks the options of exposures and formats them as text. */
 final class ExposureValidation {
@@ -25,6 +29,24 @@ final class ExposureValidation {
     }
   }
 
+  /** Returns a copy of labels or annotations with one more entry, whose key must be new. */
+  static Map<String, String> withEntry(
+      String what, Map<String, String> entries, String key, String value) {
+    Map<String, String> more = new TreeMap<>(entries);
+    String before = more.put(TextFormat.LABEL_KEY.normalize(key), value);
+    if (before != null) {
+      throw new IllegalStateException(
+          what + " " + key + ": " + value + " after " + before + " (expected: set once)");
+    }
+    return more;
+  }
+
+  /** Returns labels or annotations with normalized texts, sorted by key. */
+  static Map<String, String> normalized(Map<String, String> entries, TextFormat values) {
+    return Collections.unmodifiableMap(
+        new TreeMap<>(TextFormat.normalize(entries, TextFormat.LABEL_KEY, values)));
+  }
+
   /** Starts the text of an exposure with its kind. The options follow in the syntax of Java. */
   static ExposureValidation words(String kind) {
     return new ExposureValidation(kind);
@@ -32,6 +54,11 @@ final class ExposureValidation {
 
   ExposureValidation number(String option, OptionalInt value) {
     value.ifPresent(number -> joined.add(option + "(" + number + ")"));
+    return this;
+  }
+
+  ExposureValidation entries(String option, Map<String, String> entries) {
+    entries.forEach((key, value) -> joined.add(option + "(" + key + ", " + value + ")"));
     return this;
   }
 

@@ -45,6 +45,20 @@ public final class Exposures {
   }
 
   /**
+   * Begins an exposure with one port of one load balancer for all brokers. A gateway, an Ingress
+   * controller or the router of OpenShift selects the broker by its host name. The listener needs
+   * TLS, and the names need DNS records that lead to that load balancer.
+   *
+   * @param bootstrapHost the name that leads to any broker, such as {@code kafka.example.com}
+   * @param hostTemplate the names of the brokers, where {@value HostSource.Template#ID} stands for
+   *     the id, such as {@code broker-{id}.kafka.example.com}
+   * @throws IllegalArgumentException if {@value HostSource.Template#ID} is missing
+   */
+  public static TlsPassthrough.Hosts tlsPassthrough(String bootstrapHost, String hostTemplate) {
+    return new TlsPassthrough.Hosts(bootstrapHost, new HostSource.Template(hostTemplate));
+  }
+
+  /**
    * Returns an exposure with one Service of type ClusterIP for each broker, for clients that can
    * reach the Service network.
    */

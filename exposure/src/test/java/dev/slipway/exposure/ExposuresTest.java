@@ -52,7 +52,8 @@ class ExposuresTest {
     clusterIpPerBroker(),
     externalNames("shop"),
     portForward(),
-    given("a")
+    given("a"),
+    Exposures.tlsPassthrough("a.example.com", "b{id}.example.com").viaOpenShiftRouter()
   };
 
   @Test
@@ -183,7 +184,9 @@ class ExposuresTest {
   @Test
   void usesDefaultsIfJsonHasOnlyKind() {
     for (ExposureSpec exposure : WITH_DEFAULTS) {
-      if (exposure instanceof GivenAddress || exposure instanceof ExternalNames) {
+      if (exposure instanceof GivenAddress
+          || exposure instanceof ExternalNames
+          || exposure instanceof TlsPassthrough) {
         continue;
       }
       ClusterSpec spec =

@@ -31,7 +31,8 @@ import java.util.stream.IntStream;
   @JsonSubTypes.Type(value = ExposureNeeds.AliasOfOwn.class, name = "AliasOfOwn"),
   @JsonSubTypes.Type(value = ExposureNeeds.GivenAddress.class, name = "GivenAddress"),
   @JsonSubTypes.Type(value = ExposureNeeds.LoadBalancerOfOwn.class, name = "LoadBalancerOfOwn"),
-  @JsonSubTypes.Type(value = ExposureNeeds.ForwardedPort.class, name = "ForwardedPort")
+  @JsonSubTypes.Type(value = ExposureNeeds.ForwardedPort.class, name = "ForwardedPort"),
+  @JsonSubTypes.Type(value = ExposureNeeds.ServerNameRouting.class, name = "ServerNameRouting")
 })
 public sealed interface ExposureNeeds {
 
@@ -205,6 +206,18 @@ public sealed interface ExposureNeeds {
 
     /** Handles a forwarded local port for each broker. */
     T forwardedPort(ForwardedPort needs);
+
+    /**
+     * Handles one port for all brokers, which a proxy routes by host name.
+     *
+     * @throws UnsupportedOperationException if not overridden
+     */
+    default T serverNameRouting(ServerNameRouting needs) {
+      throw new UnsupportedOperationException(
+          "requirements: ServerNameRouting (expected: a variant that "
+              + getClass().getName()
+              + " handles)");
+    }
   }
 
   /**
@@ -377,8 +390,7 @@ public sealed interface ExposureNeeds {
    * @param namespace the existing namespace; Slipway never creates, labels or deletes it
    * @param bootstraps the aliases in that namespace that resolve to all brokers
    */
-  record AliasOfOwn(@Format(TextFormat.NAMESPACE) String namespace, List<BootstrapAlias> bootstraps)
-      implements ExposureNeeds {
+  record AliasOfOwn(@Format(TextFormat.NAMESPACE) String namespace, List<BootstrapAlias> bootstraps) implements ExposureNeeds {
     /** Copies the aliases, sorted by name. */
     public AliasOfOwn {
       namespace = TextFormat.NAMESPACE.normalize(namespace);
@@ -533,6 +545,52 @@ public sealed interface ExposureNeeds {
     @Override
     public <T> T match(Cases<T> cases) {
       return cases.forwardedPort(this);
+    }
+  }
+
+  /**
+   * One port for all brokers, at a proxy that selects the Service of a broker by the host name in
+   * the TLS handshake.
+   *
+   * @param host the source of the brokers' DNS names
+   * @param bootstrap the DNS name that leads to any broker
+   * @param port the port of the proxy
+   */
+  record ServerNameRouting(HostSource host, @Format(TextFormat.HOST) String bootstrap, int port) implements ExposureNeeds {
+    /** Normalizes the name, and rejects a port outside 1-65535. */
+    public ServerNameRouting {
+      bootstrap = TextFormat.HOST.normalize(bootstrap);
+      Require.port("port of the proxy", port);
+    }
+
+    @Override
+    public Optional<HostSource> hostSource() {
+      return Optional.of(host);
+    }
+
+    @Override
+    public Optional<ServiceType> serviceType() {
+      return Optional.of(ServiceType.CLUSTER_IP);
+    }
+
+    @Override
+    public OptionalInt clientPort(int ordinal, int podPort) {
+      return OptionalInt.of(port);
+    }
+
+    @Override
+    public Optional<String> bootstrapHost() {
+      return Optional.of(bootstrap);
+    }
+
+    @Override
+    public boolean routedByServerName() {
+      return true;
+    }
+
+    @Override
+    public <T> T match(Cases<T> cases) {
+      return cases.serverNameRouting(this);
     }
   }
 

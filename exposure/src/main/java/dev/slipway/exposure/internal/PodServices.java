@@ -11,6 +11,7 @@ import dev.slipway.kubernetes.spi.Contribution;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
@@ -101,6 +102,22 @@ final class PodServices {
         begin(type, first).withExternalTrafficPolicy("Local").addToSelector(context.selector(of)));
   }
 
+  /** Renders the Service that forwards to any pod that is ready. */
+  Service bootstrap(String type, Allotment.Bootstrap bootstrap) {
+    One any =
+        new One(
+            "",
+            bootstrap.service(),
+            pods.get(0).port(),
+            OptionalInt.of(bootstrap.address().port()));
+    return service(
+        any,
+        new ServiceSpecBuilder()
+            .withType(type)
+            .withPorts(port(type, any))
+            .addToSelector(context.selector(of)));
+  }
+
   /**
    * Starts a Service that also forwards to pods that are not ready. A recovering broker then
    * answers clients with an error instead of a timeout.
@@ -130,7 +147,7 @@ final class PodServices {
     return port.build();
   }
 
-  private HasMetadata service(One one, ServiceSpecBuilder spec) {
+  private Service service(One one, ServiceSpecBuilder spec) {
     return new ServiceBuilder()
         .withMetadata(context.metadata(of, one.service()))
         .withSpec(spec.build())

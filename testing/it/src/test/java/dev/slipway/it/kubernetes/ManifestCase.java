@@ -8,6 +8,7 @@ import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.exposure.Exposures.portForward;
 import static dev.slipway.exposure.Exposures.sharedNodePort;
+import static dev.slipway.exposure.Exposures.tlsPassthrough;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.AntiAffinity;
@@ -107,6 +108,35 @@ enum ManifestCase {
     }
   },
   /** Objects in an existing namespace that has no nodes of the cluster. */
+  TLS_PASSTHROUGH(34) {
+    @Override
+    ClusterSpec spec() {
+      return ClusterSpec.builder()
+          .quorum(new CombinedKraft())
+          .kafka(kafka -> kafka.brokers(1).firstId(7))
+          .listener(
+              listener(
+                  "gateway",
+                  tlsPassthrough("a.example.com", "b{id}.a.example.com")
+                      .viaGateway("gateways", "public", "kafka")
+                      .port(9_443)))
+          .listener(
+              listener(
+                  "ingress",
+                  tlsPassthrough("b.example.com", "b{id}.b.example.com")
+                      .viaIngress("nginx")
+                      .annotation("example.com/tier", "internal")))
+          .listener(
+              listener(
+                  "router",
+                  tlsPassthrough("c.example.com", "b{id}.c.example.com")
+                      .viaOpenShiftRouter()
+                      .label("shard", "private")))
+          .security(security -> {})
+          .build();
+    }
+  },
+
   EXTERNAL_NAMES(34) {
     @Override
     ClusterSpec spec() {

@@ -3,7 +3,6 @@ package dev.slipway.it.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.ServedKind;
-import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.EntrancePlan;
@@ -158,9 +157,7 @@ class ManifestInvariantsTest {
   private static boolean hasServicePerBroker(ListenerPlan listener) {
     return listener.allotment().stream()
         .noneMatch(
-            given ->
-                given.needs() instanceof ExposureNeeds.SharedNodePort
-                    || given.needs().clientNamespace().isPresent());
+            given -> given.needs().machineOfOwn() || given.needs().clientNamespace().isPresent());
   }
 
   @ParameterizedTest

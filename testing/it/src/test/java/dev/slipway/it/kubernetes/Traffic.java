@@ -1,6 +1,7 @@
 package dev.slipway.it.kubernetes;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class Traffic {
   /** Limits the rate. Without it, this producer and its brokers use a whole processor. */
   private static final Duration BETWEEN_RECORDS = Duration.ofMillis(50);
 
-  private final String bootstrap;
+  private final Map<String, Object> settings;
   private final String topic;
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final Thread writer = new Thread(this::write, "traffic");
@@ -34,28 +35,25 @@ final class Traffic {
   private volatile boolean stopped;
   private volatile @Nullable Exception failure;
 
-  private Traffic(String bootstrap, String topic) {
-    this.bootstrap = bootstrap;
+  private Traffic(Map<String, Object> settings, String topic) {
+    this.settings = settings;
     this.topic = topic;
   }
 
   static Traffic start(String bootstrap, String topic) {
-    Traffic traffic = new Traffic(bootstrap, topic);
+    return start(Map.of("bootstrap.servers", bootstrap), topic);
+  }
+
+  static Traffic start(Map<String, Object> settings, String topic) {
+    Traffic traffic = new Traffic(settings, topic);
     traffic.writer.start();
     return traffic;
   }
 
   private void write() {
-    Map<String, Object> config =
-        Map.of(
-            "bootstrap.servers",
-            bootstrap,
-            "acks",
-            "all",
-            "enable.idempotence",
-            true,
-            "delivery.timeout.ms",
-            300_000);
+    Map<String, Object> config = new HashMap<>(settings);
+    config.putAll(
+        Map.of("acks", "all", "enable.idempotence", true, "delivery.timeout.ms", 300_000));
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       for (int i = 0; !stopped; i++) {
@@ -74,7 +72,7 @@ final class Traffic {
 
   /** Stops the producer, reads all records, and returns the acknowledged ones that are missing. */
   Set<String> lost(int partitions) throws InterruptedException {
-    return lost(bootstrap, partitions);
+    return lost(String.valueOf(settings.get("bootstrap.servers")), partitions);
   }
 
   /**
@@ -89,11 +87,10 @@ final class Traffic {
     Set<String> missing = new HashSet<>(acknowledged);
     List<TopicPartition> all =
         IntStream.range(0, partitions).mapToObj(part -> new TopicPartition(topic, part)).toList();
+    Map<String, Object> config = new HashMap<>(settings);
+    config.putAll(Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest"));
     try (KafkaConsumer<String, String> consumer =
-        new KafkaConsumer<>(
-            Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest"),
-            new StringDeserializer(),
-            new StringDeserializer())) {
+        new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
       consumer.assign(all);
       consumer.seekToBeginning(all);
       Map<TopicPartition, Long> ends = consumer.endOffsets(all);

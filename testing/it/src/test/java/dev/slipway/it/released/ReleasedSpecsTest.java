@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that stored specifications keep their meaning and their text. */
 class ReleasedSpecsTest {
   /** The kinds that no stored specification has, since they are newer than the release. */
-  private static final Set<String> NEWER_KINDS = Set.of();
+  private static final Set<String> NEWER_KINDS = Set.of("tls-passthrough");
 
   private final SpecJson json = SpecJson.create();
 

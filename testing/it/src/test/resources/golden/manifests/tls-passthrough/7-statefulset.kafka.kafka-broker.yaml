@@ -1,0 +1,169 @@
+---
+apiVersion: "apps/v1"
+kind: "StatefulSet"
+metadata:
+  labels:
+    app.kubernetes.io/component: "broker"
+    app.kubernetes.io/instance: "kafka"
+    app.kubernetes.io/managed-by: "slipway"
+    app.kubernetes.io/name: "kafka"
+    app.kubernetes.io/part-of: "kafka"
+    app.kubernetes.io/version: "3.9.2"
+    slipway.dev/cluster: "kafka"
+  name: "kafka-broker"
+  namespace: "kafka"
+spec:
+  podManagementPolicy: "Parallel"
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: "broker"
+      slipway.dev/cluster: "kafka"
+  serviceName: "kafka-broker"
+  template:
+    metadata:
+      annotations:
+        slipway.dev/ca-generations: "1"
+        slipway.dev/config-hash: "155fc127f937"
+        slipway.dev/node-hashes: "kafka-broker-0=155fc127f937"
+        slipway.dev/dynamic-settings: "min.insync.replicas"
+      labels:
+        app.kubernetes.io/component: "broker"
+        app.kubernetes.io/instance: "kafka"
+        app.kubernetes.io/managed-by: "slipway"
+        app.kubernetes.io/name: "kafka"
+        app.kubernetes.io/part-of: "kafka"
+        app.kubernetes.io/version: "3.9.2"
+        slipway.dev/cluster: "kafka"
+    spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: "broker"
+                  slipway.dev/cluster: "kafka"
+              topologyKey: "kubernetes.io/hostname"
+            weight: 100
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - "/etc/slipway/$(POD_NAME).properties"
+        command:
+        - "/bin/bash"
+        - "/etc/slipway/start.sh"
+        - "MkU3OEVBNTcwNTJENDM2Qg"
+        - "/var/lib/kafka/data/logs"
+        - "/opt/kafka/bin/kafka-server-start.sh"
+        env:
+        - name: "POD_NAME"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.name"
+        - name: "EXTRA_ARGS"
+          value: "-name kafkaServer"
+        - name: "KAFKA_LOG4J_OPTS"
+          value: "-Dlog4j.configuration=file:/etc/slipway/log4j.properties"
+        - name: "KAFKA_OPTS"
+          value: "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa -Xlog:cds=off,cds+dynamic=off\
+            \ -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
+        - name: "LOG_DIR"
+          value: "/tmp/logs"
+        image: "apache/kafka:3.9.2"
+        imagePullPolicy: "IfNotPresent"
+        name: "broker"
+        ports:
+        - containerPort: 9092
+          name: "tcp-client"
+          protocol: "TCP"
+        - containerPort: 9093
+          name: "tcp-internal"
+          protocol: "TCP"
+        - containerPort: 9094
+          name: "tcp-gateway"
+          protocol: "TCP"
+        - containerPort: 9095
+          name: "tcp-ingress"
+          protocol: "TCP"
+        - containerPort: 9096
+          name: "tcp-router"
+          protocol: "TCP"
+        - containerPort: 9090
+          name: "tcp-controller"
+          protocol: "TCP"
+        readinessProbe:
+          exec:
+            command:
+            - "bash"
+            - "-c"
+            - "ask() { exec 3<>/dev/tcp/localhost/9092 || { why='nobody listens at\
+              \ port 9092'; return 1; }; printf '\\x16\\x03\\x01\\x00\\x43\\x01\\\
+              x00\\x00\\x3f\\x03\\x03\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\\
+              x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\\
+              x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x04\\xc0\\x2b\\\
+              xc0\\x2f\\x01\\x00\\x00\\x12\\x00\\x0a\\x00\\x04\\x00\\x02\\x00\\x17\\\
+              x00\\x0d\\x00\\x06\\x00\\x04\\x04\\x03\\x04\\x01' >&3; why='it does\
+              \ not answer'; IFS= read -r -d '' -t 3 zero <&3; }; until ask 2>/dev/null;\
+              \ do ((SECONDS <= 5)) || { echo \"$why\"; exit 1; }; sleep 0.2; done"
+          failureThreshold: 1
+          periodSeconds: 10
+          timeoutSeconds: 30
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        startupProbe:
+          exec:
+            command:
+            - "bash"
+            - "-c"
+            - "ask() { exec 3<>/dev/tcp/localhost/9092 || { why='nobody listens at\
+              \ port 9092'; return 1; }; printf '\\x16\\x03\\x01\\x00\\x43\\x01\\\
+              x00\\x00\\x3f\\x03\\x03\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\\
+              x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\\
+              x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x04\\xc0\\x2b\\\
+              xc0\\x2f\\x01\\x00\\x00\\x12\\x00\\x0a\\x00\\x04\\x00\\x02\\x00\\x17\\\
+              x00\\x0d\\x00\\x06\\x00\\x04\\x04\\x03\\x04\\x01' >&3; why='it does\
+              \ not answer'; IFS= read -r -d '' -t 3 zero <&3; }; until ask 2>/dev/null;\
+              \ do ((SECONDS <= 5)) || { echo \"$why\"; exit 1; }; sleep 0.2; done"
+          failureThreshold: 86400
+          periodSeconds: 1
+          timeoutSeconds: 30
+        volumeMounts:
+        - mountPath: "/var/lib/kafka/data"
+          name: "data"
+        - mountPath: "/etc/slipway"
+          name: "config"
+          readOnly: true
+        - mountPath: "/tmp"
+          name: "scratch"
+        - mountPath: "/etc/slipway-tls"
+          name: "slipway-tls"
+          readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: "OnRootMismatch"
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "kafka-broker"
+      terminationGracePeriodSeconds: 120
+      volumes:
+      - emptyDir: {}
+        name: "data"
+      - configMap:
+          name: "kafka-broker"
+        name: "config"
+      - emptyDir: {}
+        name: "scratch"
+      - name: "slipway-tls"
+        secret:
+          defaultMode: 288
+          secretName: "kafka-kafka-tls"
+  updateStrategy:
+    type: "OnDelete"
