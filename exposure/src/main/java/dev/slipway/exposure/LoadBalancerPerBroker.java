@@ -2,14 +2,15 @@ package dev.slipway.exposure;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.Format;
+import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.TextFormat;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,10 @@ import java.util.function.Consumer;
  * deployment advertises the new one, and {@code verify()} reports the difference until then. Two
  * brokers with the same address and port are rejected before the address is advertised.
  *
+ * <p>With {@link #hostTemplate} or {@link #hosts}, brokers advertise DNS names from their start
+ * instead, and certificates need no addresses. Slipway creates no DNS records, but {@link
+ * #brokerAnnotation} can request them from external-dns.
+ *
  * <p>If no port is specified, broker 0 has the listener's port and the other brokers the next ones.
  * The ports must differ if load balancers use the addresses of the Kubernetes nodes, as in k3s, or
  * share one address.
@@ -50,6 +55,9 @@ import java.util.function.Consumer;
 public final class LoadBalancerPerBroker implements ExposureSpec {
   /** The name of this kind of exposure. */
   public static final String KIND = "load-balancer-per-broker";
+
+  /** The placeholder for the broker's DNS name in {@link #brokerAnnotation}. */
+  public static final String HOST = "{host}";
 
   static final LoadBalancerPerBroker UNSPECIFIED = new LoadBalancerPerBroker(new Draft());
 
@@ -80,21 +88,39 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   @JsonProperty("withoutNodePorts")
   private final boolean withoutNodePorts;
 
+  @JsonProperty("host")
+  private final Optional<HostSource> host;
+
+  // Left out if empty, so that the stored plan of an existing cluster stays the same.
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  @JsonProperty("brokerAnnotations")
+  private final Map<String, String> brokerAnnotations;
+
+  @JsonProperty("bootstrap")
+  private final Optional<String> bootstrap;
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  @JsonProperty("bootstrapAnnotations")
+  private final Map<String, String> bootstrapAnnotations;
+
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   private LoadBalancerPerBroker(Draft draft) {
     this.port = draft.port;
     this.from = draft.from;
     this.loadBalancerClass = draft.loadBalancerClass.map(TextFormat.LABEL_KEY::normalize);
-    this.annotations =
-        Collections.unmodifiableMap(
-            new TreeMap<>(
-                TextFormat.normalize(
-                    draft.annotations, TextFormat.LABEL_KEY, TextFormat.FREE_TEXT)));
+    this.annotations = ExposureValidation.normalized(draft.annotations, TextFormat.FREE_TEXT);
     this.sourceRanges = draft.sourceRanges.stream().map(TextFormat.CIDR::normalize).toList();
     this.addresses = draft.addresses.stream().map(TextFormat.IP_ADDRESS::normalize).toList();
     this.sharing = draft.sharing;
     this.local = draft.local;
     this.withoutNodePorts = draft.withoutNodePorts;
+    this.host = draft.host;
+    this.brokerAnnotations =
+        ExposureValidation.normalized(draft.brokerAnnotations, TextFormat.FREE_TEXT);
+    this.bootstrap = draft.bootstrap.map(TextFormat.HOST::normalize);
+    this.bootstrapAnnotations =
+        ExposureValidation.normalized(draft.bootstrapAnnotations, TextFormat.FREE_TEXT);
+    requireNames();
     port.ifPresent(number -> ExposureValidation.requirePort("port of the load balancers", number));
     from.ifPresent(
         number -> ExposureValidation.requirePort("first port of the load balancers", number));
@@ -109,6 +135,35 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
               + port.getAsInt()
               + " with sharing (expected: from(...) or none, since brokers with one address need"
               + " different ports)");
+    }
+  }
+
+  private void requireNames() {
+    if (host.orElse(null) instanceof HostSource.OfNodes) {
+      throw new IllegalArgumentException(
+          "host: "
+              + HostOptions.describe(host.get())
+              + " (expected: DNS names of the load balancers)");
+    }
+    brokerAnnotations.forEach(
+        (key, value) -> {
+          if (value.contains(HOST) && host.isEmpty()) {
+            throw new IllegalStateException(
+                "brokerAnnotation "
+                    + key
+                    + ": "
+                    + value
+                    + " (expected: hostTemplate(...) or hosts(...) before it, for "
+                    + HOST
+                    + ")");
+          }
+        });
+    if (bootstrap.isEmpty() && !bootstrapAnnotations.isEmpty()) {
+      throw new IllegalStateException(
+          "bootstrapAnnotation: " + bootstrapAnnotations + " (expected: bootstrap(...) before it)");
+    }
+    if (bootstrap.isPresent() && from.isPresent()) {
+      ExposureValidation.requirePort("port of the bootstrap load balancer", from.getAsInt() - 1);
     }
   }
 
@@ -154,13 +209,95 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker annotation(String key, String value) {
-    Map<String, String> more = new TreeMap<>(annotations);
-    String before = more.put(key, value);
-    if (before != null) {
-      throw new IllegalStateException(
-          "annotation " + key + ": " + value + " after " + before + " (expected: set once)");
-    }
-    return with(draft -> draft.annotations = more);
+    return with(
+        draft ->
+            draft.annotations =
+                ExposureValidation.withEntry("annotation", annotations, key, value));
+  }
+
+  /**
+   * Sets a template for the DNS names that brokers advertise, where {@value HostSource.Template#ID}
+   * stands for the broker's id, such as {@code broker-{id}.kafka.example.com}. If unspecified, they
+   * advertise the addresses of their load balancers.
+   *
+   * @throws IllegalArgumentException if {@value HostSource.Template#ID} is missing
+   * @throws IllegalStateException if the hosts are already set
+   */
+  public LoadBalancerPerBroker hostTemplate(String template) {
+    return hostsFrom(new HostSource.Template(template));
+  }
+
+  /**
+   * Sets the DNS names that brokers advertise: one for each broker, in the order of their ids, or
+   * one for all if they share an address. If unspecified, they advertise the addresses of their
+   * load balancers.
+   *
+   * @throws IllegalStateException if the hosts are already set
+   */
+  public LoadBalancerPerBroker hosts(String... hosts) {
+    return hostsFrom(
+        hosts.length == 1
+            ? new HostSource.OneForAll(hosts[0])
+            : new HostSource.OneEach(List.of(hosts)));
+  }
+
+  private LoadBalancerPerBroker hostsFrom(HostSource source) {
+    host.ifPresent(
+        before -> {
+          throw new IllegalStateException(
+              "host: "
+                  + HostOptions.describe(source)
+                  + " after "
+                  + HostOptions.describe(before)
+                  + " (expected: one of hosts and hostTemplate, once)");
+        });
+    return with(draft -> draft.host = Optional.of(source));
+  }
+
+  /**
+   * Adds an annotation with a separate value to the Service of each broker. In the value, {@value
+   * HostSource.Template#ID} stands for the broker's id and {@value #HOST} for its DNS name. It
+   * replaces an {@link #annotation} with the same key.
+   *
+   * @throws IllegalStateException if it is already set, or has {@value #HOST} before the hosts are
+   *     set
+   */
+  public LoadBalancerPerBroker brokerAnnotation(String key, String template) {
+    return with(
+        draft ->
+            draft.brokerAnnotations =
+                ExposureValidation.withEntry("brokerAnnotation", brokerAnnotations, key, template));
+  }
+
+  /**
+   * Adds a load balancer that leads to any ready broker, so that the bootstrap address of clients
+   * stays the same when brokers are added or removed. It has the port of {@link #port}, or else the
+   * one below that of broker 0. If unspecified, clients bootstrap from the brokers' addresses.
+   *
+   * @param host the DNS name that leads to this load balancer
+   * @throws IllegalStateException if it is already set
+   */
+  public LoadBalancerPerBroker bootstrap(String host) {
+    bootstrap.ifPresent(
+        before -> {
+          throw new IllegalStateException(
+              "bootstrap: " + host + " after " + before + " (expected: set once)");
+        });
+    return with(draft -> draft.bootstrap = Optional.of(host));
+  }
+
+  /**
+   * Adds an annotation to the Service of the {@linkplain #bootstrap bootstrap load balancer} only.
+   * It replaces an {@link #annotation} with the same key.
+   *
+   * @throws IllegalStateException if it is already set, or there is no such load balancer
+   */
+  public LoadBalancerPerBroker bootstrapAnnotation(String key, String value) {
+    return with(
+        draft ->
+            draft.bootstrapAnnotations =
+                ExposureValidation.withEntry(
+                    "bootstrapAnnotation", bootstrapAnnotations, key, value));
   }
 
   /**
@@ -248,6 +385,42 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
     return Map.copyOf(annotations);
   }
 
+  /** Returns the annotations that {@link #brokerAnnotation} has added, with their placeholders. */
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> brokerAnnotations() {
+    return brokerAnnotations;
+  }
+
+  /** Returns the annotations that {@link #bootstrapAnnotation} has added. */
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> bootstrapAnnotations() {
+    return bootstrapAnnotations;
+  }
+
+  /**
+   * Returns all annotations of a broker's Service, with the placeholders replaced.
+   *
+   * @param ordinal the index of the broker, from 0 on
+   * @param id the id of the broker
+   */
+  public Map<String, String> annotationsOfBroker(int ordinal, int id) {
+    String name = host.flatMap(hosts -> hosts.given(ordinal, id)).orElse("");
+    Map<String, String> all = new TreeMap<>(annotations);
+    brokerAnnotations.forEach(
+        (key, template) ->
+            all.put(
+                key,
+                template
+                    .replace(HostSource.Template.ID, Integer.toString(id))
+                    .replace(HOST, name)));
+    return all;
+  }
+
+  /** Returns all annotations of the Service of the bootstrap load balancer. */
+  public Map<String, String> annotationsOfBootstrap() {
+    Map<String, String> all = new TreeMap<>(annotations);
+    all.putAll(bootstrapAnnotations);
+    return all;
+  }
+
   /** Returns the load balancer class, if one is set. */
   @Format(TextFormat.LABEL_KEY) public Optional<String> loadBalancerClass() {
     return loadBalancerClass;
@@ -296,8 +469,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   @Override
   public ExposureNeeds.LoadBalancerOfOwn needs() {
     return port.isPresent()
-        ? new ExposureNeeds.LoadBalancerOfOwn(port, 0, !withoutNodePorts)
-        : new ExposureNeeds.LoadBalancerOfOwn(from, 1, !withoutNodePorts);
+        ? new ExposureNeeds.LoadBalancerOfOwn(port, 0, !withoutNodePorts, host, bootstrap)
+        : new ExposureNeeds.LoadBalancerOfOwn(from, 1, !withoutNodePorts, host, bootstrap);
   }
 
   @Override
@@ -320,7 +493,11 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
         addresses,
         sharing,
         local,
-        withoutNodePorts);
+        withoutNodePorts,
+        host,
+        brokerAnnotations,
+        bootstrap,
+        bootstrapAnnotations);
   }
 
   /** Returns the kind and its options in the syntax of Java. */
@@ -328,8 +505,12 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   public String toString() {
     ExposureValidation words =
         ExposureValidation.words(KIND).number("port", port).number("from", from);
-    annotations.forEach(
-        (key, value) -> words.words(Optional.of("annotation(" + key + ", " + value + ")")));
+    words
+        .entries("annotation", annotations)
+        .words(host.map(HostOptions::describe))
+        .entries("brokerAnnotation", brokerAnnotations)
+        .words(bootstrap.map(name -> "bootstrap(" + name + ")"))
+        .entries("bootstrapAnnotation", bootstrapAnnotations);
     words.words(loadBalancerClass.map(name -> "loadBalancerClass(" + name + ")"));
     sourceRanges.forEach(range -> words.words(Optional.of("sourceRange(" + range + ")")));
     return words
@@ -372,6 +553,18 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
     @JsonProperty("withoutNodePorts")
     private boolean withoutNodePorts;
 
+    @JsonProperty("host")
+    private Optional<HostSource> host = Optional.empty();
+
+    @JsonProperty("brokerAnnotations")
+    private Map<String, String> brokerAnnotations = Map.of();
+
+    @JsonProperty("bootstrap")
+    private Optional<String> bootstrap = Optional.empty();
+
+    @JsonProperty("bootstrapAnnotations")
+    private Map<String, String> bootstrapAnnotations = Map.of();
+
     Draft() {}
 
     Draft(LoadBalancerPerBroker value) {
@@ -384,6 +577,10 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
       sharing = value.sharing;
       local = value.local;
       withoutNodePorts = value.withoutNodePorts;
+      host = value.host;
+      brokerAnnotations = value.brokerAnnotations;
+      bootstrap = value.bootstrap;
+      bootstrapAnnotations = value.bootstrapAnnotations;
     }
   }
 }

@@ -355,4 +355,19 @@ class ExposuresTest {
           .contains("listeners[external].exposure." + place);
     }
   }
+
+  @Test
+  void refusesIncompleteNamesOfLoadBalancers() {
+    LoadBalancerPerBroker plain = Exposures.loadBalancerPerBroker();
+
+    assertThatThrownBy(() -> plain.brokerAnnotation("name", "{host}"))
+        .hasMessageContaining("hostTemplate(...) or hosts(...) before it");
+    assertThatThrownBy(() -> plain.bootstrapAnnotation("name", "a"))
+        .hasMessageContaining("bootstrap(...) before it");
+    assertThatThrownBy(() -> plain.hosts("a", "b").hostTemplate("b{id}"))
+        .hasMessageContaining("once");
+    assertThatThrownBy(() -> plain.bootstrap("a").bootstrap("b")).hasMessageContaining("set once");
+    assertThatThrownBy(() -> plain.bootstrap("a").from(1))
+        .hasMessage("port of the bootstrap load balancer: 0 (expected: 1-65535)");
+  }
 }

@@ -390,7 +390,8 @@ public sealed interface ExposureNeeds {
    * @param namespace the existing namespace; Slipway never creates, labels or deletes it
    * @param bootstraps the aliases in that namespace that resolve to all brokers
    */
-  record AliasOfOwn(@Format(TextFormat.NAMESPACE) String namespace, List<BootstrapAlias> bootstraps) implements ExposureNeeds {
+  record AliasOfOwn(@Format(TextFormat.NAMESPACE) String namespace, List<BootstrapAlias> bootstraps)
+      implements ExposureNeeds {
     /** Copies the aliases, sorted by name. */
     public AliasOfOwn {
       namespace = TextFormat.NAMESPACE.normalize(namespace);
@@ -468,8 +469,17 @@ public sealed interface ExposureNeeds {
    * @param step the difference between the ports of consecutive brokers: 0 if their addresses are
    *     certain to differ, or else 1
    * @param withNodePorts whether the Service of the load balancer also allocates a NodePort
+   * @param host the source of the DNS names that lead to the load balancers, which brokers
+   *     advertise from their start. If unspecified, they advertise the assigned addresses.
+   * @param bootstrap the DNS name of a further load balancer for all brokers. If unspecified, there
+   *     is none.
    */
-  record LoadBalancerOfOwn(OptionalInt firstPort, int step, boolean withNodePorts)
+  record LoadBalancerOfOwn(
+      OptionalInt firstPort,
+      int step,
+      boolean withNodePorts,
+      Optional<HostSource> host,
+      @Format(TextFormat.HOST) Optional<String> bootstrap)
       implements ExposureNeeds {
     /** Rejects a port outside 1-65535, and a step that is neither 0 nor 1. */
     public LoadBalancerOfOwn {
@@ -477,6 +487,26 @@ public sealed interface ExposureNeeds {
       if (step != 0 && step != 1) {
         throw new IllegalArgumentException("step: " + step + " (expected: 0 or 1)");
       }
+
+      bootstrap = bootstrap.map(TextFormat.HOST::normalize);
+      if (bootstrap.isPresent() && firstPort.isPresent()) {
+        Require.port("port of the bootstrap load balancer", firstPort.getAsInt() - step);
+      }
+    }
+
+    /** Creates the requirements of load balancers without DNS names. */
+    public LoadBalancerOfOwn(OptionalInt firstPort, int step, boolean withNodePorts) {
+      this(firstPort, step, withNodePorts, Optional.empty(), Optional.empty());
+    }
+
+    @Override
+    public Optional<HostSource> hostSource() {
+      return host;
+    }
+
+    @Override
+    public Optional<String> bootstrapHost() {
+      return bootstrap;
     }
 
     @Override
@@ -488,7 +518,7 @@ public sealed interface ExposureNeeds {
 
     @Override
     public int nodePorts(int brokers) {
-      return withNodePorts ? brokers : 0;
+      return withNodePorts ? brokers + (bootstrap.isPresent() ? 1 : 0) : 0;
     }
 
     @Override
@@ -556,7 +586,8 @@ public sealed interface ExposureNeeds {
    * @param bootstrap the DNS name that leads to any broker
    * @param port the port of the proxy
    */
-  record ServerNameRouting(HostSource host, @Format(TextFormat.HOST) String bootstrap, int port) implements ExposureNeeds {
+  record ServerNameRouting(HostSource host, @Format(TextFormat.HOST) String bootstrap, int port)
+      implements ExposureNeeds {
     /** Normalizes the name, and rejects a port outside 1-65535. */
     public ServerNameRouting {
       bootstrap = TextFormat.HOST.normalize(bootstrap);

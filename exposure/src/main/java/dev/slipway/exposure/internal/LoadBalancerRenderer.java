@@ -1,5 +1,6 @@
 package dev.slipway.exposure.internal;
 
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.exposure.AddressSharing;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders a Service of type LoadBalancer for each broker. */
 public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancerPerBroker> {
@@ -39,24 +41,60 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
   @Override
   public Contribution contribute(
       LoadBalancerPerBroker exposure, ListenerPlan listener, RenderContext context) {
-    return services(PodServices.of(listener, context), listener.name(), exposure, context);
+    PodServices pods = PodServices.of(listener, context);
+    List<HasMetadata> services =
+        services(pods, context.plan().brokers().get(0).id(), listener.name(), exposure, context);
+    // The requested addresses are those of the brokers, unless all Services share one.
+    Optional<String> address = exposure.sharing().flatMap(by -> exposure.address(0));
+    listener
+        .allotment()
+        .flatMap(Allotment::bootstrap)
+        .ifPresent(
+            bootstrap ->
+                services.add(
+                    options(
+                        pods.bootstrap(PodServices.LOAD_BALANCER, bootstrap),
+                        exposure.annotationsOfBootstrap(),
+                        address,
+                        exposure,
+                        listener.name(),
+                        context)));
+    return Contribution.of(services.stream());
   }
 
   @Override
   public Contribution open(
       LoadBalancerPerBroker exposure, EntrancePlan exposedPort, RenderContext context) {
-    return services(
-        PodServices.of(exposedPort, context), context.name(exposedPort.of()), exposure, context);
+    return Contribution.of(
+        services(
+            PodServices.of(exposedPort, context),
+            0,
+            context.name(exposedPort.of()),
+            exposure,
+            context)
+            .stream());
   }
 
-  private static Contribution services(
-      PodServices pods, String shared, LoadBalancerPerBroker exposure, RenderContext context) {
+  private static List<HasMetadata> services(
+      PodServices pods,
+      int firstId,
+      String shared,
+      LoadBalancerPerBroker exposure,
+      RenderContext context) {
     requireClasses(exposure, context);
     List<HasMetadata> services = new ArrayList<>();
     for (HasMetadata plain : pods.forEach(PodServices.LOAD_BALANCER).objects()) {
-      services.add(options((Service) plain, services.size(), exposure, shared, context));
+      int ordinal = services.size();
+      services.add(
+          options(
+              (Service) plain,
+              exposure.annotationsOfBroker(ordinal, firstId + ordinal),
+              exposure.address(ordinal),
+              exposure,
+              shared,
+              context));
     }
-    return Contribution.of(services.stream());
+    return services;
   }
 
   /**
@@ -79,12 +117,13 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
 
   private static Service options(
       Service plain,
-      int broker,
+      Map<String, String> annotations,
+      Optional<String> address,
       LoadBalancerPerBroker exposure,
       String shared,
       RenderContext context) {
     ServiceBuilder service = new ServiceBuilder(plain);
-    service.editMetadata().addToAnnotations(exposure.annotations()).endMetadata();
+    service.editMetadata().addToAnnotations(annotations).endMetadata();
     exposure
         .sharing()
         .ifPresent(
@@ -98,7 +137,7 @@ public final class LoadBalancerRenderer implements ExposureRenderer<LoadBalancer
     boolean since122 = context.version().atLeast(1, 22);
     service
         .editSpec()
-        .withLoadBalancerIP(exposure.address(broker).orElse(null))
+        .withLoadBalancerIP(address.orElse(null))
         .withLoadBalancerSourceRanges(exposure.sourceRanges())
         .withExternalTrafficPolicy(exposure.isLocal() ? "Local" : null)
         .withLoadBalancerClass(exposure.loadBalancerClass().orElse(null))

@@ -97,6 +97,26 @@ enum ManifestCase {
     }
   },
   /** Several exposures at the same time, some of which have no objects. */
+  NAMED_LOAD_BALANCERS(34) {
+    @Override
+    ClusterSpec spec() {
+      String hostname = "external-dns.alpha.kubernetes.io/hostname";
+      return ClusterSpec.builder()
+          .quorum(new CombinedKraft())
+          .kafka(kafka -> kafka.brokers(3).firstId(7))
+          .listener(
+              ListenerSpec.of(
+                  loadBalancerPerBroker()
+                      .hostTemplate("broker-{id}.example.com")
+                      .annotation("example.com/pool", "all")
+                      .brokerAnnotation("example.com/pool", "pool-{id}")
+                      .brokerAnnotation(hostname, "{host}")
+                      .bootstrap("kafka.example.com")
+                      .bootstrapAnnotation(hostname, "kafka.example.com")))
+          .build();
+    }
+  },
+
   SERVICES_AND_GIVEN_HOSTS(34) {
     @Override
     ClusterSpec spec() {

@@ -182,7 +182,12 @@ final class Matrix {
         case LOAD_BALANCERS ->
             List.of(
                 listener("external", loadBalancerPerBroker().port(9_094)),
-                listener("shared", loadBalancerPerBroker().sharing(AddressSharing.METALLB)));
+                listener(
+                    "shared",
+                    loadBalancerPerBroker()
+                        .sharing(AddressSharing.METALLB)
+                        .hostTemplate("broker-{id}.example.com")
+                        .bootstrap("kafka.example.com")));
         case PORT_FORWARD ->
             List.of(listener("local", portForward().from(19_092)), listener("any", portForward()));
         case NAMES ->
