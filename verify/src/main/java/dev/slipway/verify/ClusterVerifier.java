@@ -92,7 +92,18 @@ public final class ClusterVerifier implements Verifier {
         if (exposed.allotment().isPresent()) {
           permitted.stream()
               .filter(door -> door.listener().equals(exposed.kafkaName()))
-              .forEach(door -> whoAnswers(BrokerAddresses.of(plan, door), tasks, settled));
+              .forEach(
+                  door -> {
+                    whoAnswers(BrokerAddresses.of(plan, door), tasks, settled);
+                    exposed
+                        .bootstrapAddress()
+                        .ifPresent(
+                            address ->
+                                tasks.begin(
+                                    BootstrapProbe.NAME,
+                                    door.listener(),
+                                    () -> new BootstrapProbe(door, address).run(settled)));
+                  });
         }
       }
       if (plan.spec().kafka().rackLabel().isPresent() && !permitted.isEmpty()) {

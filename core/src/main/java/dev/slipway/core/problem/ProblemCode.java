@@ -203,7 +203,9 @@ public enum ProblemCode {
   /** The listeners, mechanisms and users of SASL don't fit together. */
   SASL_INVALID("PLAN-130", "SASL is invalid"),
   /** Restarted nodes could not connect to those that still run. */
-  SASL_CHANGED("PLAN-131", "SASL between nodes can't change");
+  SASL_CHANGED("PLAN-131", "SASL between nodes can't change"),
+  /** A certificate is requested from cert-manager for the addresses of load balancers. */
+  CERTIFICATE_FOR_ADDRESSES("PLAN-140", "Certificate is requested for addresses");
 
   private final String id;
   private final String title;

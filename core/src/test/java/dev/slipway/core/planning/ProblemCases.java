@@ -24,11 +24,13 @@ import dev.slipway.core.model.BootstrapAlias;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
+import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureNeeds.AliasOfOwn;
 import dev.slipway.core.model.ExposureNeeds.ForwardedPort;
 import dev.slipway.core.model.ExposureNeeds.PortOfOwnMachine;
 import dev.slipway.core.model.ExposureNeeds.SharedNodePort;
 import dev.slipway.core.model.ExposureSpec;
+import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
@@ -81,6 +83,7 @@ final class ProblemCases {
     all.monitoring();
     all.security();
     all.exposedPorts();
+    all.hostNames();
     all.sasl();
     all.targets();
     return all.cases;
@@ -1221,6 +1224,63 @@ final class ProblemCases {
                                 "authorizer.class.name", "kafka.security.authorizer.AclAuthorizer"))
                     .build())
             .build());
+  }
+
+  private void hostNames() {
+    ClusterSpec routed = routed("kafka.example.com", "broker-{id}.example.com");
+    add("routes without TLS", ProblemCode.LISTENER_SECURITY, routed);
+    add(
+        "routes to a listener in plaintext",
+        ProblemCode.LISTENER_SECURITY,
+        routed.toBuilder()
+            .security(s -> s.listener("external", l -> l.plaintext("trusted")))
+            .build());
+    add(
+        "routes by address",
+        ProblemCode.ADVERTISED_HOST_INVALID,
+        withTls(routed("192.0.2.1", "broker-{id}.example.com")));
+    add(
+        "routes by names without a dot",
+        ProblemCode.ADVERTISED_HOST_INVALID,
+        withTls(routed("kafka.example.com", "broker-{id}")));
+    add(
+        "a broker's name for the bootstrap",
+        ProblemCode.ADVERTISED_DUPLICATE,
+        withTls(routed("broker-1.example.com", "broker-{id}.example.com")));
+    add(
+        "an issuer for the addresses of load balancers",
+        ProblemCode.CERTIFICATE_FOR_ADDRESSES,
+        exposed(
+                new Samples.StubExposure(
+                    new ExposureNeeds.LoadBalancerOfOwn(OptionalInt.empty(), 1, true)))
+            .toBuilder()
+            .security(s -> s.listener("external", l -> l.clusterIssuer("public")))
+            .build());
+    ClusterSpec bootstrap =
+        exposed(
+            new Samples.StubExposure(
+                new ExposureNeeds.LoadBalancerOfOwn(
+                    OptionalInt.empty(),
+                    1,
+                    true,
+                    Optional.empty(),
+                    Optional.of("kafka.example.com"))));
+    add(
+        "a bootstrap load balancer on one machine",
+        ProblemCode.HOST_NOT_LOCAL,
+        bootstrap,
+        loopback(bootstrap));
+  }
+
+  private static ClusterSpec routed(String bootstrap, String template) {
+    return exposed(
+        new Samples.StubExposure(
+            new ExposureNeeds.ServerNameRouting(
+                new HostSource.Template(template), bootstrap, 443)));
+  }
+
+  private static ClusterSpec withTls(ClusterSpec spec) {
+    return spec.toBuilder().security(security -> {}).build();
   }
 
   private void targets() {

@@ -4,10 +4,12 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ExistingZooKeeper;
+import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.SecurityPlan;
@@ -56,6 +58,7 @@ public final class SecurityChecks {
     checks.listeners();
     checks.tokens();
     checks.changedDefault();
+    listeners.forEach(checks::requestedNames);
     if (SecurityStage.of(inputs).hasTemporaryListeners()) {
       listeners.subList(0, listeners.size() - 1).forEach(checks::besideTemporary);
     }
@@ -245,6 +248,33 @@ public final class SecurityChecks {
                   SecurityPlan.MIGRATION_CONTROLLER_PORT),
           "deploy the listener with another name or port first");
     }
+  }
+
+  /** Warns of a request for addresses, which public certificate authorities refuse. */
+  private void requestedNames(ListenerPlan listener) {
+    ListenerSecuritySpec specified = security.listener(listener.name());
+    boolean hasAssignedAddresses =
+        inputs.facts() instanceof KubernetesFacts
+            && listener
+                .allotment()
+                .map(Allotment::needs)
+                .filter(
+                    needs ->
+                        needs.hasServices(ExposureNeeds.ServiceType.LOAD_BALANCER)
+                            && needs.hostSource().isEmpty())
+                .isPresent();
+    specified
+        .issuer()
+        .or(specified::clusterIssuer)
+        .filter(issuer -> hasAssignedAddresses)
+        .ifPresent(
+            issuer ->
+                problems.warning(
+                    ProblemCode.CERTIFICATE_FOR_ADDRESSES,
+                    "listeners[" + listener.name() + "].exposure",
+                    "the addresses of load balancers in a request to " + issuer,
+                    "DNS names of your own, since a public issuer signs no others",
+                    "set hostTemplate(...) of the load balancers, unless the issuer signs any address"));
   }
 
   private void invalid(String place, Object value, String expectation, String fix) {

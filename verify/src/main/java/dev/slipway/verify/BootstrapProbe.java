@@ -1,0 +1,70 @@
+package dev.slipway.verify;
+
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.probe.Access.Door;
+import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.verify.internal.request.Deadline;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+
+/** Checks that the bootstrap address of a listener leads to a broker of this cluster. */
+final class BootstrapProbe {
+  static final String NAME = "bootstrap";
+
+  private static final Duration RESPONSE = Duration.ofSeconds(2);
+
+  private final Door listener;
+  private final Endpoint address;
+
+  BootstrapProbe(Door listener, Endpoint address) {
+    this.listener = listener;
+    this.address = address;
+  }
+
+  List<ProbeResult> run(Deadline deadline) {
+    return List.of(deadline.check(() -> now(deadline), ProbeResult::passed));
+  }
+
+  private ProbeResult now(Deadline deadline) {
+    long begin = System.nanoTime();
+    Duration left = deadline.left();
+    try {
+      Collection<Endpoint> brokers =
+          BrokerQuestion.advertised(
+                  address, listener.security(), left.compareTo(RESPONSE) < 0 ? left : RESPONSE)
+              .values();
+      return !brokers.isEmpty() && listener.brokers().containsAll(brokers)
+          ? ProbeResult.passed(
+              NAME,
+              listener.listener(),
+              BrokerProbes.since(begin),
+              brokers.size() + " brokers from " + address)
+          : failed(
+              begin,
+              brokers + " from " + address,
+              "the address leads to another cluster or listener");
+    } catch (UnknownHostException e) {
+      return failed(begin, "no address of " + address.host(), KafkaErrors.cause(e));
+    } catch (IOException e) {
+      return failed(
+          begin,
+          "no response from " + address + ": " + KafkaErrors.seen(e),
+          "no broker is ready, or the address can't be reached from here");
+    }
+  }
+
+  private ProbeResult failed(long begin, String seen, String cause) {
+    return ProbeResult.failed(
+        NAME,
+        listener.listener(),
+        BrokerProbes.since(begin),
+        seen,
+        "the addresses of the brokers",
+        cause);
+  }
+}
