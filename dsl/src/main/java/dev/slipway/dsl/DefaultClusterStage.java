@@ -11,6 +11,7 @@ import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.ZooKeeperSpec;
@@ -133,6 +134,23 @@ final class DefaultClusterStage implements VariedSentence {
     described.accept(varied);
     MonitoringSpec monitoring = varied.build();
     return with(Call.once("monitoring", monitoring, builder -> builder.monitoring(monitoring)));
+  }
+
+  @Override
+  public MeshlessSentence networkPolicies() {
+    return networkPolicies(policies -> {});
+  }
+
+  @Override
+  public MeshlessSentence networkPolicies(Consumer<? super NetworkPolicySpec.Builder> described) {
+    NetworkPolicySpec.Builder varied =
+        spec.networkPolicies()
+            .map(NetworkPolicySpec::toBuilder)
+            .orElseGet(NetworkPolicySpec::builder);
+    described.accept(varied);
+    NetworkPolicySpec policies = varied.build();
+    return with(
+        Call.once("networkPolicies", policies, builder -> builder.networkPolicies(policies)));
   }
 
   @Override

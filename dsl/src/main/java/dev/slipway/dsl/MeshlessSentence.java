@@ -5,6 +5,7 @@ import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MonitoringSpec;
+import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import java.util.function.Consumer;
@@ -38,6 +39,12 @@ public interface MeshlessSentence extends Sentence {
 
   @Override
   MeshlessSentence monitoring(Consumer<? super MonitoringSpec.Builder> described);
+
+  @Override
+  MeshlessSentence networkPolicies();
+
+  @Override
+  MeshlessSentence networkPolicies(Consumer<? super NetworkPolicySpec.Builder> described);
 
   @Override
   MeshlessSentence inNamespace(String namespace);

@@ -5,6 +5,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MonitoringSpec;
+import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.problem.InvalidPlanException;
@@ -71,6 +72,23 @@ public interface Sentence {
    * @throws IllegalStateException if monitoring or a value in it is set twice
    */
   Sentence monitoring(Consumer<? super MonitoringSpec.Builder> described);
+
+  /**
+   * Adds NetworkPolicies: the ports of ZooKeeper, controllers and replication admit only the pods
+   * of the cluster, and those of metrics only Prometheus. Listeners for clients stay open. If
+   * unspecified, every pod can connect to every port.
+   *
+   * @throws IllegalStateException if they are set twice
+   */
+  Sentence networkPolicies();
+
+  /**
+   * Adds NetworkPolicies that also admit only the named clients and scrapers.
+   *
+   * @throws IllegalArgumentException if a value is wrong
+   * @throws IllegalStateException if the policies or a value in them are set twice
+   */
+  Sentence networkPolicies(Consumer<? super NetworkPolicySpec.Builder> described);
 
   /**
    * Deploys all nodes to this namespace, and creates it if it does not exist. If unspecified, the

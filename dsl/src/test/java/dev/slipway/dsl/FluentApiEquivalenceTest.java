@@ -21,6 +21,8 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.NetworkPeerSpec;
+import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.ServiceAccount;
@@ -204,6 +206,18 @@ class FluentApiEquivalenceTest {
                     spec.security(
                         SecuritySpec.builder()
                             .user(UserSpec.builder().name("checkout").produce("payments").build())
+                            .build())),
+            withAndWithoutMesh(
+                "networkPolicies()",
+                Sentence::networkPolicies,
+                spec -> spec.networkPolicies(NetworkPolicySpec.builder().build())),
+            withAndWithoutMesh(
+                "networkPolicies(Consumer)",
+                spec -> spec.networkPolicies(p -> p.client(c -> c.namespace("shop"))),
+                spec ->
+                    spec.networkPolicies(
+                        NetworkPolicySpec.builder()
+                            .client(NetworkPeerSpec.builder().namespace("shop").build())
                             .build())),
             withAndWithoutMesh(
                 "monitoring(Consumer)",

@@ -65,6 +65,13 @@ public final class ClusterVerifier implements Verifier {
         tasks.begin(
             PlaintextProbe.NAME, plan.name(), () -> new PlaintextProbe(plan, access).run(deadline));
       }
+      // Without a traffic graph, the policies are ignored or are those of an operator.
+      if (plan.spec().networkPolicies().isPresent() && !plan.traffic().isEmpty()) {
+        tasks.begin(
+            NetworkPolicyProbe.NAME,
+            plan.name(),
+            () -> NetworkPolicyProbe.run(plan.name(), access, deadline));
+      }
       exposedPorts(plan, access, tasks, settled);
       plan.monitoring().ifPresent(measured -> metrics(measured, access, tasks, settled, deadline));
       for (Door door : doors) {

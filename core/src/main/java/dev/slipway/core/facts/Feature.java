@@ -31,7 +31,9 @@ public enum Feature {
   /** A layout with more than the first id. */
   LAYOUT("names, folders, users, ports and labels of pods"),
   /** Listeners with SASL whose passwords are in an existing Secret. */
-  SASL("passwords from a Secret");
+  SASL("passwords from a Secret"),
+  /** NetworkPolicies for the pods. */
+  NETWORK_POLICIES("NetworkPolicies");
 
   private final String words;
 

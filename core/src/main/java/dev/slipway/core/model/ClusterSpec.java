@@ -65,6 +65,9 @@ public abstract class ClusterSpec {
   /** The metrics that are collected, and the programs that collect them. If unspecified, none. */
   public abstract Optional<MonitoringSpec> monitoring();
 
+  /** The NetworkPolicies that restrict connections to the pods. If unspecified, none. */
+  public abstract Optional<NetworkPolicySpec> networkPolicies();
+
   /**
    * The namespaces of the servers and brokers. If unspecified, one namespace with the cluster's
    * name.
@@ -134,6 +137,7 @@ public abstract class ClusterSpec {
         .list("listeners", listeners())
         .optional("security", security())
         .optional("monitoring", monitoring())
+        .optional("networkPolicies", networkPolicies())
         .unless(NamespacesSpec.single(name()), "namespaces", namespaces())
         .list("clients", clients())
         .map("labels", labels())
@@ -200,6 +204,16 @@ public abstract class ClusterSpec {
       MonitoringSpec.Builder monitoring = MonitoringSpec.builder();
       described.accept(monitoring);
       return monitoring(monitoring.build());
+    }
+
+    /** Sets {@link ClusterSpec#networkPolicies()}. */
+    Builder networkPolicies(NetworkPolicySpec policies);
+
+    /** Sets {@link ClusterSpec#networkPolicies()}. */
+    default Builder networkPolicies(Consumer<? super NetworkPolicySpec.Builder> described) {
+      NetworkPolicySpec.Builder policies = NetworkPolicySpec.builder();
+      described.accept(policies);
+      return networkPolicies(policies.build());
     }
 
     /** Sets {@link ClusterSpec#namespaces()}. */

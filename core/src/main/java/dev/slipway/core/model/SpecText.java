@@ -61,7 +61,9 @@ public record SpecText(String place, TextFormat format, String value) {
 
   /** Returns the text that identifies an element of a list in a path. */
   private static String name(Object element) {
-    return element instanceof ServiceAccount || !isSpec(element)
+    return element instanceof ServiceAccount
+            || element instanceof NetworkPeerSpec
+            || !isSpec(element)
         ? element.toString()
         : SpecAttribute.of(element).get(0).read(element).toString();
   }

@@ -115,6 +115,14 @@ public interface Access {
   }
 
   /**
+   * Connects from a pod that isn't part of the cluster to ports that its NetworkPolicies forbid,
+   * and returns the result for each node. It is empty if the target can't do that.
+   */
+  default List<Plaintext> forbiddenPorts(Duration limit) {
+    return List.of();
+  }
+
+  /**
    * A listener of all brokers, with the addresses at which the caller reaches it.
    *
    * @param listener the name of the listener in Kafka's settings

@@ -205,7 +205,11 @@ public enum ProblemCode {
   /** Restarted nodes could not connect to those that still run. */
   SASL_CHANGED("PLAN-131", "SASL between nodes can't change"),
   /** A certificate is requested from cert-manager for the addresses of load balancers. */
-  CERTIFICATE_FOR_ADDRESSES("PLAN-140", "Certificate is requested for addresses");
+  CERTIFICATE_FOR_ADDRESSES("PLAN-140", "Certificate is requested for addresses"),
+  /** A peer of the NetworkPolicies names a listener or metrics to which it can't be admitted. */
+  NETWORK_PEER_INVALID("PLAN-141", "Peer of the NetworkPolicies is invalid"),
+  /** The NetworkPolicies lock out a client or a Prometheus that the specification names. */
+  NETWORK_PEER_MISSING("PLAN-142", "NetworkPolicies lock out a client");
 
   private final String id;
   private final String title;

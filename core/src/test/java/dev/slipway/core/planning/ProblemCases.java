@@ -83,6 +83,7 @@ final class ProblemCases {
     all.monitoring();
     all.security();
     all.exposedPorts();
+    all.networkPolicies();
     all.hostNames();
     all.sasl();
     all.targets();
@@ -1281,6 +1282,54 @@ final class ProblemCases {
 
   private static ClusterSpec withTls(ClusterSpec spec) {
     return spec.toBuilder().security(security -> {}).build();
+  }
+
+  private void networkPolicies() {
+    add(
+        "clients of an unknown listener",
+        ProblemCode.NETWORK_PEER_INVALID,
+        cluster(
+            c ->
+                c.networkPolicies(
+                    p -> p.client(peer -> peer.listener("internal").namespace("shop")))));
+    add(
+        "pods as the clients of NodePorts",
+        ProblemCode.NETWORK_PEER_INVALID,
+        cluster(
+            c ->
+                c.listener(listener("outside", NODE_PORT))
+                    .networkPolicies(
+                        p -> p.client(peer -> peer.listener("outside").namespace("shop")))));
+    add(
+        "scrapers without metrics",
+        ProblemCode.NETWORK_PEER_INVALID,
+        cluster(c -> c.networkPolicies(p -> p.scraper(peer -> peer.namespace("monitoring")))));
+    add(
+        "a scraper of a listener",
+        ProblemCode.NETWORK_PEER_INVALID,
+        cluster(
+            c ->
+                c.monitoring(m -> m.nodes(true))
+                    .networkPolicies(
+                        p -> p.scraper(peer -> peer.listener("client").namespace("monitoring")))));
+    add(
+        "metrics without a scraper",
+        ProblemCode.NETWORK_PEER_MISSING,
+        cluster(c -> c.monitoring(m -> m.nodes(true)).networkPolicies(p -> {})));
+    add(
+        "an allowed account in another namespace",
+        ProblemCode.NETWORK_PEER_MISSING,
+        cluster(
+            c ->
+                c.mesh(PERMISSIVE)
+                    .client(new ServiceAccount("till", "apps"))
+                    .networkPolicies(p -> p.client(peer -> peer.namespace("shop")))));
+    ClusterSpec restricted = cluster(c -> c.networkPolicies(p -> {}));
+    add(
+        "NetworkPolicies on one machine",
+        ProblemCode.TARGET_CANNOT,
+        restricted,
+        loopback(restricted));
   }
 
   private void targets() {

@@ -11,6 +11,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SaslMechanism;
@@ -110,6 +111,11 @@ class SpecCopyTest {
                         .userId(1001)
                         .port(PortSpec.Use.CONTROLLER, "controller", 9093)
                         .selectorLabel("app.kubernetes.io/instance", "shop"))
+            .build());
+    collect(
+        NetworkPolicySpec.builder()
+            .client(peer -> peer.listener("external").namespace("shop").podLabel("app", "till"))
+            .scraper(peer -> peer.namespaceLabel("team", "monitoring").namespace("prometheus"))
             .build());
     for (Object mesh : List.of(OpenServiceMesh.OSM, OpenServiceMesh.FSM, Istio.istio())) {
       collect(mesh.getClass().getMethod("rules").invoke(mesh));

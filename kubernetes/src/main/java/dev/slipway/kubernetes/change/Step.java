@@ -125,7 +125,11 @@ public record Step(Kind kind, String subject, List<Change> changes) {
     /** Makes the objects of another tool those of the cluster. */
     ADOPT("adopt", "pods keep running; no claim is deleted"),
     /** Applies the routes of exposures, and waits until their controller has accepted them. */
-    ROUTES("apply routes", "does not affect pods; a changed host name or gateway applies at once");
+    ROUTES("apply routes", "does not affect pods; a changed host name or gateway applies at once"),
+    /** Applies NetworkPolicies, and deletes them if the specification has none. */
+    NETWORK_POLICIES(
+        "apply NetworkPolicies",
+        "admits new connections at once, and denies others when the deployment ends");
 
     private final String does;
     private final String risk;

@@ -70,6 +70,7 @@ public final class KubernetesRenderer {
       objects.add(StatefulSetObjects.render(workload, context));
     }
     objects.addAll(MonitoringObjects.render(context, mesh, providers));
+    objects.addAll(NetworkPolicyObjects.render(context));
     new ContributionConflicts(context, workloads, contributions).orThrow(objects);
     objects.addAll(contributions.objects());
     ObjectSizes.require(plan, objects);

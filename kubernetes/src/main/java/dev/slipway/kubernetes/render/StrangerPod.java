@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -133,6 +134,19 @@ public final class StrangerPod {
    * no network.
    */
   public static List<Met> met(String log, List<Target> targets) {
+    return results(log, targets, StrangerPod::met);
+  }
+
+  /**
+   * Returns for each target whether the network let the connection pass. A connection that the
+   * server or its proxy closes counts as {@link Met#ANSWERED}.
+   */
+  public static List<Met> connections(String log, List<Target> targets) {
+    return results(log, targets, word -> word.equals("closed") ? Met.ANSWERED : met(word));
+  }
+
+  private static List<Met> results(
+      String log, List<Target> targets, Function<String, Met> meaning) {
     Map<String, String> words =
         log.lines()
             .map(line -> line.split(" ", 2))
@@ -142,7 +156,7 @@ public final class StrangerPod {
     List<Met> met = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
       String word = words.getOrDefault(String.valueOf(i), "");
-      met.add(lost(word) && !reachesAnything ? Met.UNKNOWN : met(word));
+      met.add(lost(word) && !reachesAnything ? Met.UNKNOWN : meaning.apply(word));
     }
     return met;
   }

@@ -296,6 +296,11 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     return plan.mesh().isEmpty() ? List.of() : new PlaintextProber(target, plan).probe(limit);
   }
 
+  @Override
+  public List<Plaintext> forbiddenPorts(Duration limit) {
+    return new PlaintextProber(target, plan).probeForbiddenPorts(limit);
+  }
+
   /**
    * Returns the addresses that one broker returns to clients of a listener, by broker id. The
    * listener has the same port on every broker. These are the addresses that the broker itself

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.Party;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.Plaintext;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +61,15 @@ public final class PlaintextProber {
   }
 
   List<Plaintext> probe(Duration limit) {
-    List<ProbedPort> ports = endpoints();
+    return probe(endpoints(this::meshPorts), StrangerPod::met, limit);
+  }
+
+  /** Connects to one port of each node that the NetworkPolicies keep to the pods of the cluster. */
+  List<Plaintext> probeForbiddenPorts(Duration limit) {
+    return probe(endpoints(this::forbiddenPort), StrangerPod::connections, limit);
+  }
+
+  private List<Plaintext> probe(List<ProbedPort> ports, LogReader reader, Duration limit) {
     List<Plaintext> results = new ArrayList<>();
     ports.stream()
         .filter(probed -> probed.address().isEmpty())
@@ -67,15 +77,15 @@ public final class PlaintextProber {
     List<ProbedPort> reachable =
         ports.stream().filter(probed -> !probed.address().isEmpty()).toList();
     if (!reachable.isEmpty()) {
-      results.addAll(probe(reachable, limit));
+      results.addAll(connect(reachable, reader, limit));
     }
     return results;
   }
 
-  private List<Plaintext> probe(List<ProbedPort> ports, Duration limit) {
+  private List<Plaintext> connect(List<ProbedPort> ports, LogReader reader, Duration limit) {
     List<Target> targets = ports.stream().map(ProbedPort::target).toList();
     try {
-      List<Met> met = StrangerPod.met(output(targets, limit), targets);
+      List<Met> met = reader.read(output(targets, limit), targets);
       List<Plaintext> results = new ArrayList<>();
       for (int i = 0; i < ports.size(); i++) {
         results.add(
@@ -83,7 +93,9 @@ public final class PlaintextProber {
                 .get(i)
                 .met(
                     met.get(i),
-                    "the pod outside the mesh can't connect to anything, not even to the API"
+                    "the "
+                        + podName()
+                        + " can't connect to anything, not even to the API"
                         + " server; fix: check that no NetworkPolicy in namespace "
                         + namespace
                         + " blocks its egress"));
@@ -91,7 +103,9 @@ public final class PlaintextProber {
       return results;
     } catch (KubernetesClientException e) {
       String reason =
-          "the check from a pod outside the mesh failed: "
+          "the check from a "
+              + podName()
+              + " failed: "
               + e.getMessage()
               + "; it needs create, get, list, watch and delete of pods and get of pods/log in"
               + " namespace "
@@ -101,25 +115,56 @@ public final class PlaintextProber {
     }
   }
 
-  /**
-   * Returns the ports that only members of the mesh may use. Ports that accept external clients are
-   * left out.
-   */
-  private List<ProbedPort> endpoints() {
+  private String podName() {
+    return plan.mesh().isPresent() ? "pod outside the mesh" : "pod outside the cluster";
+  }
+
+  /** Reads the result of each target from the log of the pod. */
+  private interface LogReader {
+    List<Met> read(String log, List<Target> targets);
+  }
+
+  /** Returns the selected ports of every node. */
+  private List<ProbedPort> endpoints(Function<WorkloadPlan, List<PortPlan>> selected) {
     Map<String, String> addresses = addresses();
     List<ProbedPort> ports = new ArrayList<>();
     for (WorkloadPlan workload : plan.workloads()) {
-      List<Integer> open = new ArrayList<>(plan.excludedPorts(workload.party()));
-      open.addAll(plan.permissivePorts(workload.party()));
-      for (PortPlan port : workload.ports()) {
-        if (!open.contains(port.number())) {
-          for (String node : PodNames.nodes(plan, workload.role())) {
-            ports.add(new ProbedPort(workload, port, node, addresses.getOrDefault(node, "")));
-          }
+      for (PortPlan port : selected.apply(workload)) {
+        for (String node : PodNames.nodes(plan, workload.role())) {
+          ports.add(new ProbedPort(workload, port, node, addresses.getOrDefault(node, "")));
         }
       }
     }
     return ports;
+  }
+
+  /** Returns the ports that only members of the mesh may use. */
+  private List<PortPlan> meshPorts(WorkloadPlan workload) {
+    List<Integer> open = new ArrayList<>(plan.excludedPorts(workload.party()));
+    open.addAll(plan.permissivePorts(workload.party()));
+    return workload.ports().stream().filter(port -> !open.contains(port.number())).toList();
+  }
+
+  /**
+   * Returns a port at which every node of a workload listens, unless it is exposed. A closed port
+   * could not be told from one that a policy blocks.
+   */
+  private List<PortPlan> forbiddenPort(WorkloadPlan workload) {
+    PortPlan port =
+        workload.role() == NodeRole.BROKER
+            ? workload.ports().stream()
+                .filter(one -> one.number() == plan.interBrokerListener().port())
+                .findFirst()
+                .orElseThrow()
+            : workload.ports().get(0);
+    boolean isExposed =
+        plan.traffic().stream()
+            .anyMatch(
+                edge ->
+                    edge.from() instanceof Party.Outsiders
+                        && edge.to().equals(workload.party())
+                        && edge.port() == port.number());
+    return isExposed ? List.of() : List.of(port);
   }
 
   private Map<String, String> addresses() {

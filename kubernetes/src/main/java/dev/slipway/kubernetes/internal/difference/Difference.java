@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,9 @@ public record Difference(
     }
     if (Ownership.routedListener(object).isPresent()) {
       return Kind.ROUTES;
+    }
+    if (object instanceof NetworkPolicy && rendered.plan().spec().networkPolicies().isPresent()) {
+      return Kind.NETWORK_POLICIES;
     }
     if (object instanceof Secret secret && CredentialSecrets.isOne(secret)) {
       return Kind.CREDENTIALS;

@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.mesh.Visible;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +28,11 @@ public final class ContributedObjects {
   private static final ServedKind MONITORING_WORKLOAD =
       new ServedKind(
           HasMetadata.getApiVersion(Deployment.class), HasMetadata.getKind(Deployment.class));
+
+  /** Always read, since an interrupted deployment may have stored a specification without them. */
+  private static final ServedKind NETWORK_POLICY =
+      new ServedKind(
+          HasMetadata.getApiVersion(NetworkPolicy.class), HasMetadata.getKind(NetworkPolicy.class));
 
   private ContributedObjects() {}
 
@@ -77,6 +83,7 @@ public final class ContributedObjects {
   private static Stream<ServedKind> kinds(ProviderSource providers, Collection<ClusterSpec> specs) {
     return Stream.of(
             providers.exposureKinds(),
+            Stream.of(NETWORK_POLICY),
             specs.stream().anyMatch(spec -> spec.mesh().isPresent())
                 ? providers.meshKinds()
                 : Stream.<ServedKind>of(),

@@ -21,6 +21,7 @@ public final class DeploymentSteps {
           new PrepareMesh(),
           new DrainBrokers(),
           new AllowMixedMesh(),
+          new ApplyNetworkPolicies(),
           new ApplyServices(),
           new ApplyRoutes(),
           new IssueCredentials(),

@@ -41,6 +41,7 @@ final class RemoveObsoleteObjects implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     closeFormerAddresses(rollout);
+    ApplyNetworkPolicies.finish(rollout);
     deleteObjects(rollout);
   }
 

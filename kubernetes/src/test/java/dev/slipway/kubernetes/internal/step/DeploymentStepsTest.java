@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class DeploymentStepsTest {
   /** A row of the table of steps: a class, then its constants of {@code Step.Kind}, if any. */
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| (`[A-Z]+`|\\|)");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| (`[A-Z_]+`|\\|)");
 
   @Test
   void areDocumentedInOrder() throws IOException {

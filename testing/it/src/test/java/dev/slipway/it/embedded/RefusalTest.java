@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.SaslMechanism;
+import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
@@ -209,6 +211,16 @@ class RefusalTest {
       case LAYOUT ->
           someCluster(kafka -> kafka.layout(layout -> layout.statefulSet("store"))).build();
       case SECURITY -> cluster("some").kraft(1).kafka(1).secured().build();
+      case SASL ->
+          someCluster(
+                  kafka ->
+                      kafka.sasl(
+                          sasl ->
+                              sasl.source("passwords")
+                                  .mechanism(SaslMechanism.PLAIN)
+                                  .interBrokerUser(SaslUser.of("brokers", "key"))))
+              .build();
+      case NETWORK_POLICIES -> someCluster(kafka -> {}).networkPolicies().build();
       case MONITORING -> someCluster(kafka -> {}).monitoring(m -> m.nodes(true)).build();
       case PORTS, IMAGES, HEAP, RESOURCES, VOLUMES, PLACEMENT ->
           someCluster(kafka -> configure(feature, kafka)).build();

@@ -278,6 +278,24 @@ enum ManifestCase {
     }
   },
   /** An existing ZooKeeper and existing namespaces, so that no object is cluster-scoped. */
+  NETWORK_POLICIES(34) {
+    @Override
+    ClusterSpec spec() {
+      return ClusterSpec.builder()
+          .zookeeper(zookeeper -> zookeeper.servers(1))
+          .kafka(kafka -> kafka.brokers(1))
+          .namespaces(NamespacesSpec.of("zookeeper", "kafka"))
+          .listener(ListenerSpec.of(nodePortPerBroker().from(31_000)))
+          .monitoring(m -> m.agent("/opt/jmx/agent.jar").consumerLag())
+          .networkPolicies(
+              p ->
+                  p.client(c -> c.namespace("shop").podLabel("app", "till"))
+                      .client(c -> c.podLabel("kafka", "client"))
+                      .scraper(s -> s.namespaceLabel("team", "monitoring")))
+          .build();
+    }
+  },
+
   EXISTING_ZOOKEEPER(34) {
     @Override
     ClusterSpec spec() {

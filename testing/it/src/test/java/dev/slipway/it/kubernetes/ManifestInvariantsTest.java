@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -322,7 +323,7 @@ class ManifestInvariantsTest {
     Set<ServedKind> readKinds =
         Stream.concat(
                 Stream.<Class<? extends HasMetadata>>of(
-                    Namespace.class, StatefulSet.class, Deployment.class),
+                    Namespace.class, StatefulSet.class, Deployment.class, NetworkPolicy.class),
                 LightKinds.of(manifestCase.version()).stream())
             .map(type -> new ServedKind(HasMetadata.getApiVersion(type), HasMetadata.getKind(type)))
             .collect(Collectors.toSet());

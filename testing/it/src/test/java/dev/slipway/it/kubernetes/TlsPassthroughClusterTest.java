@@ -83,6 +83,23 @@ class TlsPassthroughClusterTest {
         route(0, 1);
         assertFailure(four, "who answers", "broker 1 at broker-0.routed.test");
       }
+
+      // The test cluster has a network without policies.
+      try (KubernetesDeployment restricted =
+          real.target().forceConflicts().deploy(cluster(spec).networkPolicies().build())) {
+        Until.expected(
+            Duration.ofSeconds(30),
+            restricted::verify,
+            report ->
+                assertThat(report.failures())
+                    .hasSize(2)
+                    .allSatisfy(
+                        failure -> {
+                          assertThat(failure.probe()).isEqualTo("network policy");
+                          assertThat(failure.cause())
+                              .contains("the network doesn't enforce NetworkPolicies");
+                        }));
+      }
     }
   }
 

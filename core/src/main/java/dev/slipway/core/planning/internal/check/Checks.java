@@ -52,6 +52,7 @@ public final class Checks {
     MeshChecks.run(inputs, listeners, problems);
     MonitoringChecks.run(inputs, problems);
     ExposedPortChecks.run(inputs, problems);
+    NetworkPolicyChecks.run(inputs, listeners, problems);
     FeatureChecks.run(inputs, problems);
   }
 }

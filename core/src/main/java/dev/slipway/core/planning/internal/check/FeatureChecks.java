@@ -86,6 +86,11 @@ public final class FeatureChecks {
     spec.kafka()
         .sasl()
         .ifPresent(sasl -> requested.add(new RequestedFeature(Feature.SASL, "kafka.sasl", sasl)));
+    spec.networkPolicies()
+        .ifPresent(
+            policies ->
+                requested.add(
+                    new RequestedFeature(Feature.NETWORK_POLICIES, "networkPolicies", policies)));
     inputs.nodes().forEach((role, nodes) -> node(requested, role.program(), nodes));
     if (spec.quorum() instanceof ExistingZooKeeper existing) {
       requested.add(

@@ -1,0 +1,152 @@
+package dev.slipway.core.planning.internal.check;
+
+import dev.slipway.core.facts.Feature;
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.network.NetworkPeers;
+import dev.slipway.core.model.ExposureNeeds;
+import dev.slipway.core.model.ExposureNeeds.ServiceType;
+import dev.slipway.core.model.MonitoringSpec;
+import dev.slipway.core.model.NetworkPeerSpec;
+import dev.slipway.core.model.NetworkPolicySpec;
+import dev.slipway.core.model.ServiceAccount;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerPlan.Audience;
+import dev.slipway.core.planning.internal.input.PlanningContext;
+import dev.slipway.core.planning.internal.input.ProblemList;
+import dev.slipway.core.problem.ProblemCode;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that NetworkPolicies lock out no client that the specification names elsewhere. */
+final class NetworkPolicyChecks {
+  private static final String CLIENTS = "networkPolicies.clients";
+  private static final String SCRAPERS = "networkPolicies.scrapers";
+
+  private final PlanningContext inputs;
+  private final NetworkPolicySpec policies;
+  private final ProblemList problems;
+
+  private NetworkPolicyChecks(
+      PlanningContext inputs, NetworkPolicySpec policies, ProblemList problems) {
+    this.inputs = inputs;
+    this.policies = policies;
+    this.problems = problems;
+  }
+
+  static void run(PlanningContext inputs, List<ListenerPlan> listeners, ProblemList problems) {
+    if (inputs.facts() instanceof KubernetesFacts
+        && !inputs.facts().ignored().contains(Feature.NETWORK_POLICIES)) {
+      inputs
+          .spec()
+          .networkPolicies()
+          .ifPresent(
+              policies -> {
+                NetworkPolicyChecks checks = new NetworkPolicyChecks(inputs, policies, problems);
+                checks.clients(listeners);
+                checks.scrapers();
+              });
+    }
+  }
+
+  private void clients(List<ListenerPlan> listeners) {
+    List<ListenerPlan> ofClients =
+        listeners.stream().filter(listener -> listener.audience() != Audience.BROKERS).toList();
+    List<String> names = ofClients.stream().map(ListenerPlan::name).toList();
+    policies.clients().stream()
+        .map(NetworkPeers::listener)
+        .distinct()
+        .filter(name -> !names.contains(name))
+        .forEach(
+            name ->
+                problems.error(
+                    ProblemCode.NETWORK_PEER_INVALID,
+                    CLIENTS + ".listener",
+                    name,
+                    "one of " + names,
+                    "use the name of a listener for clients, or leave it out for the listener client"));
+    for (ListenerPlan listener : ofClients) {
+      List<NetworkPeerSpec> peers = NetworkPeers.of(policies, listener);
+      if (listener.audience() == Audience.CLIENTS) {
+        accounts(CLIENTS, peers, inputs.spec().clients(), "allow(...)");
+      } else if (!peers.isEmpty() && !isUsedByPods(listener.allotment().orElseThrow().needs())) {
+        problems.error(
+            ProblemCode.NETWORK_PEER_INVALID,
+            CLIENTS + ".listener",
+            listener.name(),
+            "a listener that pods connect to; the clients of "
+                + listener.exposure().orElseThrow().kind()
+                + " have no namespace or labels, and would be locked out",
+            "leave it out, and restrict them with sourceRange(...) or a firewall");
+      }
+    }
+  }
+
+  private static boolean isUsedByPods(ExposureNeeds needs) {
+    return !needs.hostPort()
+        && !needs.hasServices(ServiceType.NODE_PORT)
+        && !needs.hasServices(ServiceType.LOAD_BALANCER);
+  }
+
+  private void scrapers() {
+    policies.scrapers().stream()
+        .flatMap(scraper -> scraper.listener().stream())
+        .distinct()
+        .forEach(
+            name ->
+                problems.error(
+                    ProblemCode.NETWORK_PEER_INVALID,
+                    SCRAPERS + ".listener",
+                    name,
+                    "no value, since scrapers connect to the ports of metrics",
+                    "leave it out, or use client(...)"));
+    Optional<MonitoringSpec> measured =
+        inputs
+            .monitoring()
+            .filter(monitoring -> monitoring.nodes() || monitoring.consumerLag().isPresent());
+    if (measured.isEmpty()) {
+      if (!policies.scrapers().isEmpty()) {
+        problems.error(
+            ProblemCode.NETWORK_PEER_INVALID,
+            SCRAPERS,
+            policies.scrapers(),
+            "no value, since the cluster serves no metrics",
+            "add monitoring(...), or leave it out");
+      }
+      return;
+    }
+    MonitoringSpec monitoring = measured.get();
+    accounts(SCRAPERS, policies.scrapers(), monitoring.scrapers(), "scrapedBy(...)");
+    if (policies.scrapers().isEmpty()
+        && monitoring.scrapers().isEmpty()
+        && !monitoring.scrapedFromOutside()
+        && (monitoring.operator() || monitoring.prometheus().isEmpty())) {
+      problems.warning(
+          ProblemCode.NETWORK_PEER_MISSING,
+          SCRAPERS,
+          "none",
+          "the Prometheus that collects the metrics, or it is locked out",
+          "name it, as in networkPolicies(p -> p.scraper(s -> s.namespace(\"monitoring\")))");
+    }
+  }
+
+  /** Warns of accounts in a namespace that no peer can match. */
+  private void accounts(
+      String place, List<NetworkPeerSpec> peers, List<ServiceAccount> accounts, String option) {
+    for (ServiceAccount account : accounts) {
+      if (!peers.isEmpty()
+          && peers.stream()
+              .allMatch(
+                  peer ->
+                      peer.namespace()
+                          .filter(name -> !name.equals(account.namespace()))
+                          .isPresent())) {
+        problems.warning(
+            ProblemCode.NETWORK_PEER_MISSING,
+            place,
+            "none in namespace " + account.namespace(),
+            "a peer for " + account + ", which " + option + " names",
+            "add one with namespace(\"" + account.namespace() + "\")");
+      }
+    }
+  }
+}

@@ -1,0 +1,110 @@
+---
+apiVersion: "v1"
+kind: "ConfigMap"
+metadata:
+  labels:
+    app.kubernetes.io/component: "cluster"
+    app.kubernetes.io/instance: "kafka"
+    app.kubernetes.io/managed-by: "slipway"
+    app.kubernetes.io/name: "kafka"
+    app.kubernetes.io/part-of: "kafka"
+    app.kubernetes.io/version: "3.9.2"
+    slipway.dev/cluster: "kafka"
+  name: "kafka-slipway"
+  namespace: "kafka"
+data:
+  form: "2"
+  namespaces: "kafka zookeeper"
+  plan.json: |
+    {"apiVersion":"slipway.dev/plan-v1","plan":{
+    "brokers":[
+     {"config":{"name":"server.properties","settings":[{"key":"broker.id","origin":"TOPOLOGY","reason":"the broker's ordinal","value":"0"},{"key":"broker.id.generation.enable","origin":"TOPOLOGY","reason":"ids are ordinals","value":"false"},{"key":"listeners","origin":"TOPOLOGY","reason":"listen addresses of the broker","value":"CLIENT://:9092,INTERNAL://:9093,EXTERNAL://:9094"},{"key":"advertised.listeners","origin":"TOPOLOGY","reason":"addresses for clients","value":"CLIENT://kafka-broker-0.kafka-broker.kafka.svc.cluster.local:9092,INTERNAL://kafka-broker-0.kafka-broker.kafka.svc.cluster.local:9093,EXTERNAL://10.99.0.11:31000"},{"key":"listener.security.protocol.map","origin":"TOPOLOGY","reason":"all listeners are PLAINTEXT","value":"CLIENT:PLAINTEXT,INTERNAL:PLAINTEXT,EXTERNAL:PLAINTEXT"},{"key":"inter.broker.listener.name","origin":"TOPOLOGY","reason":"listener for traffic between brokers","value":"INTERNAL"},{"key":"zookeeper.connect","origin":"TOPOLOGY","reason":"every server, then the chroot","value":"kafka-zookeeper-0.kafka-zookeeper.zookeeper.svc.cluster.local:2181"},{"key":"log.dirs","origin":"TOPOLOGY","reason":"in the node's storage","value":"/var/lib/kafka/data/logs"},{"key":"default.replication.factor","origin":"DEFAULT","reason":"3 replicas, or as many as there are brokers; with Kafka's default of 1, the loss of one disk loses data","value":"1"},{"key":"min.insync.replicas","origin":"DEFAULT","reason":"one less than the replicas: producers with acks=all continue while a broker restarts","value":"1"},{"key":"offsets.topic.replication.factor","origin":"DEFAULT","reason":"as many as for other topics; Kafka's default of 3 fails with fewer brokers","value":"1"},{"key":"transaction.state.log.replication.factor","origin":"DEFAULT","reason":"as many as for other topics; Kafka's default of 3 fails with fewer brokers","value":"1"},{"key":"transaction.state.log.min.isr","origin":"DEFAULT","reason":"one less than the replicas; Kafka's default of 2 fails with one broker","value":"1"},{"key":"zookeeper.connection.timeout.ms","origin":"DEFAULT","reason":"brokers and servers start at the same time; by default, a broker fails after zookeeper.session.timeout.ms","value":"120000"},{"key":"replica.fetch.backoff.ms","origin":"DEFAULT","reason":"a follower may fetch a new partition before its leader is ready; with Kafka's default of 1000, the first write with acks=all to a new topic, or after a change of leaders, may take a second","value":"500"}]},"id":0,"listeners":[{"advertised":{"is":"Known","endpoint":{"host":"kafka-broker-0.kafka-broker.kafka.svc.cluster.local","port":9092},"source":"CLUSTER_DNS"},"bind":{"host":"","port":9092},"inCluster":{"host":"kafka-broker-0.kafka-broker.kafka.svc.cluster.local","port":9092},"listener":"CLIENT"},{"advertised":{"is":"Known","endpoint":{"host":"kafka-broker-0.kafka-broker.kafka.svc.cluster.local","port":9093},"source":"CLUSTER_DNS"},"bind":{"host":"","port":9093},"inCluster":{"host":"kafka-broker-0.kafka-broker.kafka.svc.cluster.local","port":9093},"listener":"INTERNAL"},{"advertised":{"is":"Known","endpoint":{"host":"10.99.0.11","port":31000},"source":"NODE_ADDRESS"},"bind":{"host":"","port":9094},"inCluster":{"host":"kafka-broker-0.kafka-broker.kafka.svc.cluster.local","port":9094},"listener":"EXTERNAL"}],"logDir":"/var/lib/kafka/data/logs","name":"kafka-broker-0"}],
+    "listeners":[
+     {"audience":"CLIENTS","kafkaName":"CLIENT","name":"client","port":9092,"security":{"is":"Plaintext"}},
+     {"audience":"BROKERS","kafkaName":"INTERNAL","name":"internal","port":9093,"security":{"is":"Plaintext"}},
+     {"allotment":{"needs":{"is":"PortOnEveryMachine","firstPort":31000,"host":{"from":"nodes","preferred":"EXTERNAL_DNS"}},"shares":[{"advertised":{"is":"Known","endpoint":{"host":"10.99.0.11","port":31000},"source":"NODE_ADDRESS"},"port":31000,"service":"kafka-broker-0-external"}]},"audience":"OUTSIDERS","exposure":{"kind":"node-port-per-broker","from":31000},"kafkaName":"EXTERNAL","name":"external","port":9094,"security":{"is":"Plaintext"}}],
+    "monitoring":{"companions":[{"identity":{"name":"kafka-lag-exporter","namespace":"kafka"},"image":"danielqsj/kafka-exporter:v1.9.0","name":"kafka-lag-exporter","port":{"name":"tcp-metrics","number":9308,"purpose":"metrics"},"role":"LAG_EXPORTER","version":"1.9.0"}],"operated":false,"targets":[{"endpoint":{"host":"kafka-zookeeper-0.kafka-zookeeper.zookeeper.svc.cluster.local","port":7000},"job":"zookeeper","name":"kafka-zookeeper-0","proof":"znode_count"},{"endpoint":{"host":"kafka-broker-0.kafka-broker.kafka.svc.cluster.local","port":9404},"job":"broker","name":"kafka-broker-0","proof":"kafka_server_replicamanager_partitioncount"},{"endpoint":{"host":"kafka-lag-exporter.kafka.svc.cluster.local","port":9308},"job":"lag-exporter","name":"kafka-lag-exporter","proof":"kafka_brokers"}]},
+    "notes":[],
+    "quorum":{"is":"Launched","chroot":"","servers":[{"client":{"host":"kafka-zookeeper-0.kafka-zookeeper.zookeeper.svc.cluster.local","port":2181},"config":{"name":"zoo.cfg","settings":[{"key":"dataDir","origin":"TOPOLOGY","reason":"in the node's storage","value":"/data/zookeeper"},{"key":"clientPort","origin":"TOPOLOGY","reason":"port for brokers","value":"2181"},{"key":"server.1","origin":"TOPOLOGY","reason":"a voter of the quorum","value":"kafka-zookeeper-0.kafka-zookeeper.zookeeper.svc.cluster.local:2888:3888"},{"key":"standaloneEnabled","origin":"TOPOLOGY","reason":"one server is a quorum of one, so it can grow","value":"false"},{"key":"metricsProvider.className","origin":"TOPOLOGY","reason":"metrics are enabled","value":"org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider"},{"key":"metricsProvider.httpPort","origin":"TOPOLOGY","reason":"port for metrics","value":"7000"},{"key":"tickTime","origin":"DEFAULT","reason":"the unit of ZooKeeper's timeouts, in milliseconds","value":"2000"},{"key":"initLimit","origin":"DEFAULT","reason":"ticks a follower may take to copy the leader's data: 20 s","value":"10"},{"key":"syncLimit","origin":"DEFAULT","reason":"ticks a follower may lag behind: 10 s","value":"5"},{"key":"autopurge.purgeInterval","origin":"DEFAULT","reason":"hours; by default, ZooKeeper never purges","value":"1"},{"key":"autopurge.snapRetainCount","origin":"DEFAULT","reason":"the minimum that ZooKeeper allows","value":"3"},{"key":"4lw.commands.whitelist","origin":"DEFAULT","reason":"commands of probes; ZooKeeper's default is only srvr","value":"srvr,mntr,ruok,stat,isro"},{"key":"admin.enableServer","origin":"DEFAULT","reason":"an HTTP server on port 8080 that is not needed","value":"false"},{"key":"electionPortBindRetry","origin":"DEFAULT","reason":"no limit: a server's own DNS name may not resolve yet when it starts","value":"0"}]},"dataDir":"/data/zookeeper","election":{"host":"kafka-zookeeper-0.kafka-zookeeper.zookeeper.svc.cluster.local","port":3888},"id":1,"name":"kafka-zookeeper-0","peer":{"host":"kafka-zookeeper-0.kafka-zookeeper.zookeeper.svc.cluster.local","port":2888}}]},
+    "target":"kubernetes",
+    "topics":[],
+    "traffic":[
+     {"from":{"is":"Nodes","identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"role":"ZOOKEEPER"},"port":2888,"reason":"PEER","to":{"is":"Nodes","identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"role":"ZOOKEEPER"}},
+     {"from":{"is":"Nodes","identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"role":"ZOOKEEPER"},"port":3888,"reason":"ELECTION","to":{"is":"Nodes","identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"role":"ZOOKEEPER"}},
+     {"from":{"is":"Nodes","identity":{"name":"kafka-broker","namespace":"kafka"},"role":"BROKER"},"port":2181,"reason":"CLIENT","to":{"is":"Nodes","identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"role":"ZOOKEEPER"}},
+     {"from":{"is":"Machine"},"port":2181,"reason":"PROBE","to":{"is":"Nodes","identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"role":"ZOOKEEPER"}},
+     {"from":{"is":"Machine"},"port":9092,"reason":"PROBE","to":{"is":"Nodes","identity":{"name":"kafka-broker","namespace":"kafka"},"role":"BROKER"}},
+     {"from":{"is":"Nodes","identity":{"name":"kafka-broker","namespace":"kafka"},"role":"BROKER"},"port":9093,"reason":"INTER_BROKER","to":{"is":"Nodes","identity":{"name":"kafka-broker","namespace":"kafka"},"role":"BROKER"}},
+     {"from":{"is":"Outsiders"},"port":9094,"reason":"EXTERNAL","to":{"is":"Nodes","identity":{"name":"kafka-broker","namespace":"kafka"},"role":"BROKER"}},
+     {"from":{"is":"Machine"},"port":7000,"reason":"PROBE","to":{"is":"Nodes","identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"role":"ZOOKEEPER"}},
+     {"from":{"is":"Machine"},"port":9404,"reason":"PROBE","to":{"is":"Nodes","identity":{"name":"kafka-broker","namespace":"kafka"},"role":"BROKER"}},
+     {"from":{"is":"Companion","identity":{"name":"kafka-lag-exporter","namespace":"kafka"},"role":"LAG_EXPORTER"},"port":9092,"reason":"CLIENT","to":{"is":"Nodes","identity":{"name":"kafka-broker","namespace":"kafka"},"role":"BROKER"}},
+     {"from":{"is":"Machine"},"port":9308,"reason":"PROBE","to":{"is":"Companion","identity":{"name":"kafka-lag-exporter","namespace":"kafka"},"role":"LAG_EXPORTER"}}],
+    "workloads":[
+     {"clientService":"kafka-zookeeper-client","fewest":1,"identity":{"name":"kafka-zookeeper","namespace":"zookeeper"},"image":"zookeeper:3.9.4","name":"kafka-zookeeper","ports":[{"name":"tcp-client","number":2181,"purpose":"brokers and probes"},{"name":"tcp-peer","number":2888,"purpose":"followers of the leader"},{"name":"tcp-election","number":3888,"purpose":"leader election"},{"name":"tcp-metrics","number":7000,"purpose":"metrics"}],"role":"ZOOKEEPER","uid":1000},
+     {"clientService":"kafka-bootstrap","fewest":1,"identity":{"name":"kafka-broker","namespace":"kafka"},"image":"apache/kafka:3.9.2","name":"kafka-broker","ports":[{"name":"tcp-client","number":9092,"purpose":"clients inside the cluster"},{"name":"tcp-internal","number":9093,"purpose":"the brokers among themselves"},{"name":"tcp-external","number":9094,"purpose":"clients outside the cluster"},{"name":"tcp-metrics","number":9404,"purpose":"metrics"}],"role":"BROKER","uid":1000}]}}
+  server-version: "1.34"
+  spec.json: |
+    {
+      "apiVersion" : "slipway.dev/v1",
+      "spec" : {
+        "name" : "kafka",
+        "namespaces" : {
+          "existing" : false,
+          "kafka" : "kafka",
+          "zookeeper" : "zookeeper"
+        },
+        "quorum" : {
+          "kind" : "zookeeper",
+          "servers" : 1,
+          "version" : "3.9.4",
+          "chroot" : "",
+          "storage" : {
+            "kind" : "ephemeral"
+          }
+        },
+        "kafka" : {
+          "brokers" : 1,
+          "version" : "3.9.2",
+          "clientPort" : 9092,
+          "internalPort" : 9093,
+          "storage" : {
+            "kind" : "ephemeral"
+          }
+        },
+        "listeners" : [ {
+          "name" : "external",
+          "exposure" : {
+            "kind" : "node-port-per-broker",
+            "from" : 31000
+          }
+        } ],
+        "monitoring" : {
+          "nodes" : true,
+          "agent" : "/opt/jmx/agent.jar",
+          "consumerLag" : {
+            "version" : "1.9.0"
+          },
+          "dashboards" : false,
+          "operator" : false,
+          "scrapedFromOutside" : false
+        },
+        "networkPolicies" : {
+          "clients" : [ {
+            "namespace" : "shop",
+            "podLabels" : {
+              "app" : "till"
+            }
+          }, {
+            "podLabels" : {
+              "kafka" : "client"
+            }
+          } ],
+          "scrapers" : [ {
+            "namespaceLabels" : {
+              "team" : "monitoring"
+            }
+          } ]
+        }
+      }
+    }

@@ -1,0 +1,42 @@
+---
+apiVersion: "v1"
+kind: "Service"
+metadata:
+  labels:
+    app.kubernetes.io/component: "zookeeper"
+    app.kubernetes.io/instance: "kafka"
+    app.kubernetes.io/managed-by: "slipway"
+    app.kubernetes.io/name: "zookeeper"
+    app.kubernetes.io/part-of: "kafka"
+    app.kubernetes.io/version: "3.9.4"
+    slipway.dev/cluster: "kafka"
+  name: "kafka-zookeeper"
+  namespace: "zookeeper"
+spec:
+  clusterIP: "None"
+  ports:
+  - appProtocol: "tcp"
+    name: "tcp-client"
+    port: 2181
+    protocol: "TCP"
+    targetPort: 2181
+  - appProtocol: "tcp"
+    name: "tcp-peer"
+    port: 2888
+    protocol: "TCP"
+    targetPort: 2888
+  - appProtocol: "tcp"
+    name: "tcp-election"
+    port: 3888
+    protocol: "TCP"
+    targetPort: 3888
+  - appProtocol: "tcp"
+    name: "tcp-metrics"
+    port: 7000
+    protocol: "TCP"
+    targetPort: 7000
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: "zookeeper"
+    slipway.dev/cluster: "kafka"
+  type: "ClusterIP"

@@ -1,0 +1,153 @@
+---
+apiVersion: "apps/v1"
+kind: "StatefulSet"
+metadata:
+  labels:
+    app.kubernetes.io/component: "broker"
+    app.kubernetes.io/instance: "kafka"
+    app.kubernetes.io/managed-by: "slipway"
+    app.kubernetes.io/name: "kafka"
+    app.kubernetes.io/part-of: "kafka"
+    app.kubernetes.io/version: "3.9.2"
+    slipway.dev/cluster: "kafka"
+  name: "kafka-broker"
+  namespace: "kafka"
+spec:
+  podManagementPolicy: "Parallel"
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: "broker"
+      slipway.dev/cluster: "kafka"
+  serviceName: "kafka-broker"
+  template:
+    metadata:
+      annotations:
+        slipway.dev/config-hash: "1c6c341ab628"
+        slipway.dev/node-hashes: "kafka-broker-0=1c6c341ab628"
+        slipway.dev/dynamic-settings: "min.insync.replicas"
+      labels:
+        app.kubernetes.io/component: "broker"
+        app.kubernetes.io/instance: "kafka"
+        app.kubernetes.io/managed-by: "slipway"
+        app.kubernetes.io/name: "kafka"
+        app.kubernetes.io/part-of: "kafka"
+        app.kubernetes.io/version: "3.9.2"
+        slipway.dev/cluster: "kafka"
+    spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: "broker"
+                  slipway.dev/cluster: "kafka"
+              topologyKey: "kubernetes.io/hostname"
+            weight: 100
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - "/etc/slipway/$(POD_NAME).properties"
+        command:
+        - "/bin/bash"
+        - "/etc/slipway/start.sh"
+        - "/opt/kafka/bin/kafka-server-start.sh"
+        env:
+        - name: "POD_NAME"
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.name"
+        - name: "EXTRA_ARGS"
+          value: "-name kafkaServer"
+        - name: "KAFKA_LOG4J_OPTS"
+          value: "-Dlog4j.configuration=file:/etc/slipway/log4j.properties"
+        - name: "KAFKA_OPTS"
+          value: "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa -Xlog:cds=off,cds+dynamic=off\
+            \ -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
+        - name: "LOG_DIR"
+          value: "/tmp/logs"
+        - name: "SERVER_OPTS"
+          value: "-javaagent:/opt/jmx/agent.jar=9404:/opt/jmx-exporter/rules.yml"
+        image: "apache/kafka:3.9.2"
+        imagePullPolicy: "IfNotPresent"
+        name: "broker"
+        ports:
+        - containerPort: 9092
+          name: "tcp-client"
+          protocol: "TCP"
+        - containerPort: 9093
+          name: "tcp-internal"
+          protocol: "TCP"
+        - containerPort: 9094
+          name: "tcp-external"
+          protocol: "TCP"
+        - containerPort: 9404
+          name: "tcp-metrics"
+          protocol: "TCP"
+        readinessProbe:
+          exec:
+            command:
+            - "bash"
+            - "-c"
+            - "ask() { exec 3<>/dev/tcp/localhost/9092 || { why='nobody listens at\
+              \ port 9092'; return 1; }; printf '\\0\\0\\0\\012\\0\\022\\0\\0\\0\\\
+              0\\0\\0\\377\\377' >&3; why='it does not answer'; IFS= read -r -d ''\
+              \ -t 3 zero <&3; }; until ask 2>/dev/null; do ((SECONDS <= 5)) || {\
+              \ echo \"$why\"; exit 1; }; sleep 0.2; done"
+          failureThreshold: 1
+          periodSeconds: 10
+          timeoutSeconds: 30
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        startupProbe:
+          exec:
+            command:
+            - "bash"
+            - "-c"
+            - "ask() { exec 3<>/dev/tcp/localhost/9092 || { why='nobody listens at\
+              \ port 9092'; return 1; }; printf '\\0\\0\\0\\012\\0\\022\\0\\0\\0\\\
+              0\\0\\0\\377\\377' >&3; why='it does not answer'; IFS= read -r -d ''\
+              \ -t 3 zero <&3; }; until ask 2>/dev/null; do ((SECONDS <= 5)) || {\
+              \ echo \"$why\"; exit 1; }; sleep 0.2; done"
+          failureThreshold: 86400
+          periodSeconds: 1
+          timeoutSeconds: 30
+        volumeMounts:
+        - mountPath: "/var/lib/kafka/data"
+          name: "data"
+        - mountPath: "/etc/slipway"
+          name: "config"
+          readOnly: true
+        - mountPath: "/tmp"
+          name: "scratch"
+        - mountPath: "/opt/jmx-exporter"
+          name: "jmx-exporter"
+          readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: "OnRootMismatch"
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "kafka-broker"
+      terminationGracePeriodSeconds: 120
+      volumes:
+      - emptyDir: {}
+        name: "data"
+      - configMap:
+          name: "kafka-broker"
+        name: "config"
+      - emptyDir: {}
+        name: "scratch"
+      - configMap:
+          name: "kafka-jmx-exporter"
+        name: "jmx-exporter"
+  updateStrategy:
+    type: "OnDelete"
