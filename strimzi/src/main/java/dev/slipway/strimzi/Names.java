@@ -56,6 +56,11 @@ record Names(String cluster, String namespace) {
     return podSet(NodeRole.BROKER) + (isOmitted ? "" : "-" + listener) + "-" + broker;
   }
 
+  /** Returns the Service that leads to all brokers at an exposed listener. */
+  String bootstrapService(String listener) {
+    return cluster + "-kafka-" + listener + "-bootstrap";
+  }
+
   /** Returns the labels of the pods of one kind of node. */
   Map<String, String> selector(NodeRole role) {
     return role == NodeRole.ZOOKEEPER

@@ -25,6 +25,7 @@ import dev.slipway.exposure.GivenAddress;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;
 import dev.slipway.exposure.PortForward;
+import dev.slipway.exposure.TlsPassthrough;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,8 @@ record SpecChecks(ClusterSpec spec, StrimziApi api, Refusals refusals) {
           LoadBalancerPerBroker.KIND,
           ClusterIpPerBroker.KIND,
           GivenAddress.KIND,
-          PortForward.KIND);
+          PortForward.KIND,
+          TlsPassthrough.KIND);
 
   void run() {
     refusals.unlessAbsent("mesh", spec.mesh(), "Strimzi doesn't support meshes");
@@ -69,6 +71,14 @@ record SpecChecks(ClusterSpec spec, StrimziApi api, Refusals refusals) {
     brokers(spec.kafka());
     spec.listeners().forEach(this::listener);
     spec.monitoring().ifPresent(this::monitoring);
+    spec.networkPolicies()
+        .ifPresent(
+            policies ->
+                refusals.unlessDefault(
+                    "networkPolicies.scrapers",
+                    policies.scrapers(),
+                    List.of(),
+                    "Strimzi admits every scraper"));
   }
 
   private void ownKeys(String place, Map<String, String> entries) {
@@ -308,11 +318,20 @@ record SpecChecks(ClusterSpec spec, StrimziApi api, Refusals refusals) {
           place + "exposure",
           listener.exposure(),
           "an exposure that Strimzi has",
-          "use nodePortPerBroker(), loadBalancerPerBroker(), clusterIpPerBroker(), given(...) or portForward()");
+          "use nodePortPerBroker(), loadBalancerPerBroker(), tlsPassthrough(...), clusterIpPerBroker(), given(...) or portForward()");
     } else if (!(listener.exposure() instanceof PortForward)) {
       length(
           "the Service",
           Names.of(spec).service(listener.name(), 0, lastId(NodeRole.BROKER, spec.kafka())));
+    }
+    if (listener.exposure() instanceof TlsPassthrough routes
+        && routes.routeType() == TlsPassthrough.RouteType.TLS_ROUTE
+        && api != StrimziApi.V1) {
+      refusals.add(
+          place + "exposure.gateway",
+          routes.gateway().orElseThrow(),
+          "no value: Strimzi creates TLSRoutes from 1.1 on",
+          "use viaIngress(...), a later Strimzi or KubernetesTarget");
     }
     if (listener.exposure() instanceof LoadBalancerPerBroker balancers) {
       refusals.unlessAbsent(

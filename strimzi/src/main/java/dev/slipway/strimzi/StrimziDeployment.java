@@ -61,7 +61,7 @@ public final class StrimziDeployment implements Deployment {
    */
   @Override
   public String bootstrapServers() {
-    return joined(access.addresses(bootstrapListener()));
+    return bootstrap(bootstrapListener());
   }
 
   /**
@@ -72,11 +72,17 @@ public final class StrimziDeployment implements Deployment {
   public String bootstrapServers(String listener) {
     ListenerPlan requested = plan.listener(listener);
     return requested.opensOutside() || requested.forwarded()
-        ? joined(access.addresses(requested))
+        ? bootstrap(requested)
         : joined(
             plan.brokers().stream()
                 .map(broker -> broker.listener(requested.kafkaName()).advertised())
                 .toList());
+  }
+
+  /** Returns the bootstrap address of a listener if it has one, or else those of all brokers. */
+  private String bootstrap(ListenerPlan listener) {
+    return joined(
+        listener.bootstrapAddress().map(List::of).orElseGet(() -> access.addresses(listener)));
   }
 
   private static String joined(List<?> addresses) {
@@ -132,7 +138,7 @@ public final class StrimziDeployment implements Deployment {
   }
 
   private Map<String, Object> fromHere(String user, ListenerPlan listener) {
-    return settings(user, listener, !listener.opensOutside(), joined(access.addresses(listener)));
+    return settings(user, listener, !listener.opensOutside(), bootstrap(listener));
   }
 
   private Map<String, Object> at(String user, ListenerPlan listener) {

@@ -170,6 +170,10 @@ final class StrimziPlanner {
     if (!namesVersion) {
       notes.add("the operator chooses the version of Kafka");
     }
+    if (spec.networkPolicies().isPresent()) {
+      notes.add(
+          "the operator creates the NetworkPolicies, which admit every scraper of metrics; verify() doesn't test them");
+    }
     listeners.stream()
         .filter(StrimziPlanner::lacksHostNames)
         .forEach(
@@ -232,8 +236,19 @@ final class StrimziPlanner {
                                         listener,
                                         allotment.shares().get(generic.ordinalOfBroker(id)),
                                         id))
-                            .toList())),
+                            .toList(),
+                        allotment
+                            .bootstrap()
+                            .map(bootstrap -> bootstrap(listener, bootstrap.address())))),
         listener.security());
+  }
+
+  private Allotment.Bootstrap bootstrap(ListenerPlan listener, Endpoint address) {
+    return new Allotment.Bootstrap(
+        names.bootstrapService(listener.name()),
+        listener.exposure().orElseThrow() instanceof LoadBalancerPerBroker
+            ? new Endpoint(address.host(), listener.port())
+            : address);
   }
 
   private Allotment.Share share(ListenerPlan listener, Allotment.Share share, int broker) {
@@ -246,7 +261,11 @@ final class StrimziPlanner {
     Advertised advertised = share.advertised();
     if (exposure instanceof LoadBalancerPerBroker) {
       port = OptionalInt.of(listener.port());
-      advertised = new Advertised.OfLoadBalancer(service, listener.port());
+      advertised =
+          advertised instanceof Advertised.Known named
+              ? new Advertised.Known(
+                  new Endpoint(named.endpoint().host(), listener.port()), named.source())
+              : new Advertised.OfLoadBalancer(service, listener.port());
     } else if (exposure instanceof ClusterIpPerBroker) {
       advertised =
           new Advertised.Known(

@@ -35,6 +35,7 @@ import dev.slipway.exposure.GivenAddress;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;
 import dev.slipway.exposure.PortForward;
+import dev.slipway.exposure.TlsPassthrough;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -72,6 +73,9 @@ class OptionCoverageTest {
   private static final Set<String> OF_DEPLOYMENTS =
       Set.of("SecuritySpec.deleteOtherUsers", "PortForward.from");
 
+  /** Options that only Strimzi 1.x has, which {@link HostNamesTest} shows. */
+  private static final Set<String> OF_LATER_VERSIONS = Set.of("TlsPassthrough.sectionName");
+
   private static final SpecJson JSON = SpecJson.create();
 
   private final Set<String> effective = new TreeSet<>(OF_DEPLOYMENTS);
@@ -84,6 +88,11 @@ class OptionCoverageTest {
             Specs.withKraft(),
             Specs.withZooKeeper(),
             Specs.refused(),
+            Specs.withHostNames(),
+            cluster(Specs.withGateway())
+                .monitoring(monitoring -> {})
+                .networkPolicies(policies -> policies.scraper(peer -> peer.namespace("monitoring")))
+                .build(),
             plain.toBuilder()
                 .migration(
                     new MigrationSpec(
@@ -134,12 +143,14 @@ class OptionCoverageTest {
             LoadBalancerPerBroker.class,
             ClusterIpPerBroker.class,
             GivenAddress.class,
-            PortForward.class)
+            PortForward.class,
+            TlsPassthrough.class)
         .forEach(type -> addOptions(type, all, seen));
     assertThat(all)
         .hasSizeGreaterThan(120)
         .contains("ResourcesSpec.heap", "Persistent.storageClass", "LoadBalancerPerBroker.local");
     all.removeAll(effective);
+    all.removeAll(OF_LATER_VERSIONS);
     assertThat(all)
         .as("options without effect: map or refuse them, and add them to Specs")
         .isEmpty();

@@ -13,6 +13,7 @@ import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.exposure.Exposures.nodePortPerServer;
 import static dev.slipway.exposure.Exposures.portForward;
+import static dev.slipway.exposure.Exposures.tlsPassthrough;
 import static dev.slipway.mesh.istio.Istio.istio;
 
 import dev.slipway.core.model.AclSpec;
@@ -257,6 +258,52 @@ final class Specs {
                     .scrapedFromOutside()
                     .consumerLag(lag -> lag.version("1.8.0")))
         .mesh(istio())
+        .build();
+  }
+
+  /** Returns a cluster with host names and NetworkPolicies that every version of Strimzi has. */
+  static ClusterSpec withHostNames() {
+    return cluster("orders")
+        .kraft()
+        .kafka(kafka -> kafka.brokers(1).firstId(7))
+        .expose(
+            "ingress",
+            tlsPassthrough("a.example.com", "b{id}.a.example.com")
+                .viaIngress("nginx")
+                .port(8443)
+                .label("shard", "private")
+                .annotation("tier", "internal"))
+        .expose(
+            "router", tlsPassthrough("b.example.com", "b{id}.b.example.com").viaOpenShiftRouter())
+        .expose(
+            "lb",
+            loadBalancerPerBroker()
+                .hostTemplate("b{id}.c.example.com")
+                .brokerAnnotation("name", "{host}")
+                .bootstrap("c.example.com")
+                .bootstrapAnnotation("name", "c.example.com"))
+        .secured()
+        .networkPolicies(
+            policies ->
+                policies
+                    .client(peer -> peer.podLabel("app", "till"))
+                    .client(
+                        peer ->
+                            peer.listener("ingress")
+                                .namespace("proxies")
+                                .namespaceLabel("team", "network")))
+        .build();
+  }
+
+  /** Returns a cluster behind a Gateway. */
+  static ClusterSpec withGateway() {
+    return cluster("orders")
+        .kraft()
+        .kafka(1)
+        .expose(
+            tlsPassthrough("a.example.com", "b{id}.a.example.com")
+                .viaGateway("gateways", "public", "kafka"))
+        .secured()
         .build();
   }
 }
