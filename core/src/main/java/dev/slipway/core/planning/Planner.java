@@ -115,7 +115,8 @@ public final class Planner {
 
     ClusterPlan plan() {
       List<WorkloadPlan> workloads =
-          new WorkloadPlanner(inputs, listeners, quorum, brokers).workloads();
+          new WorkloadPlanner(inputs, AddressScheme.of(inputs), listeners, quorum, brokers)
+              .workloads();
       Optional<MonitoringPlan> monitoring = MonitoringPlanner.plan(inputs, workloads);
       List<EntrancePlan> exposedPorts = ExposedPortPlanner.exposedPorts(inputs);
       return new ClusterPlan(

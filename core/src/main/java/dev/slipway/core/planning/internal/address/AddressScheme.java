@@ -6,8 +6,13 @@ import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.PortPlan;
+import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The addresses and data folders of nodes on one type of target. */
 public interface AddressScheme {
@@ -33,6 +38,25 @@ public interface AddressScheme {
 
   /** Returns the folder for the data of a node. */
   String dataFolder(NodeRole role, int ordinal);
+
+  /**
+   * Returns the address at which brokers connect to a listener for external clients.
+   *
+   * @param allotted the port of the broker's share of the exposure
+   */
+  Endpoint exposed(int ordinal, int listener, int port, OptionalInt allotted);
+
+  /** Returns a port that is the same for all nodes of a kind; 0 if each node has another one. */
+  int commonPort(int port);
+
+  /** Returns the ports that pods declare; none if nodes don't run in pods. */
+  List<PortPlan> declared(List<PortPlan> ports);
+
+  /** Returns the common ports of the listeners that brokers have now, by their names in Kafka. */
+  Map<String, Integer> listenerPorts();
+
+  /** Returns the port to which a controller binds a listener with this port on Kubernetes. */
+  int controllerPort(VoterPlan voter, int port);
 
   /** Returns the source of the addresses inside of the cluster. */
   AddressSource source();

@@ -5,12 +5,17 @@ import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.planning.internal.address.AddressScheme.ServerPort;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ResourceNames;
 import dev.slipway.core.planning.internal.input.SecurityStage;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The addresses of nodes on Kubernetes: DNS names of pods in the headless Service of their
@@ -22,12 +27,14 @@ public final class KubernetesAddresses implements AddressScheme {
 
   private final ResourceNames names;
   private final String domain;
+  private final Map<String, Integer> listenerPorts;
   private final NodeRole controllers;
   private final int controllerPort;
 
   KubernetesAddresses(PlanningContext inputs, KubernetesFacts facts) {
     this.names = inputs.names();
     this.domain = facts.clusterDomain();
+    this.listenerPorts = facts.listenerPorts();
     this.controllerPort =
         SecurityStage.of(inputs).usesTemporaryListeners()
             ? SecurityPlan.MIGRATION_CONTROLLER_PORT
@@ -65,6 +72,31 @@ public final class KubernetesAddresses implements AddressScheme {
   public String dataFolder(NodeRole role, int ordinal) {
     return (role == NodeRole.ZOOKEEPER ? ZOOKEEPER_VOLUME : KAFKA_VOLUME)
         + names.layout(role).dataFolder();
+  }
+
+  @Override
+  public Endpoint exposed(int ordinal, int listener, int port, OptionalInt allotted) {
+    return broker(ordinal, listener, port);
+  }
+
+  @Override
+  public int commonPort(int port) {
+    return port;
+  }
+
+  @Override
+  public List<PortPlan> declared(List<PortPlan> ports) {
+    return ports;
+  }
+
+  @Override
+  public Map<String, Integer> listenerPorts() {
+    return listenerPorts;
+  }
+
+  @Override
+  public int controllerPort(VoterPlan voter, int port) {
+    return port;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.slipway.core.planning.internal.address;
 
-import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.Allotment;
@@ -50,11 +49,15 @@ public final class ListenerPlanner {
     listeners.add(
         inside(
             ListenerProtocols.CLIENT,
-            portOf(CLIENT),
+            addresses.commonPort(inputs.spec().kafka().clientPort()),
             ListenerPlan.Audience.CLIENTS,
             protocols.of(ListenerProtocols.CLIENT)));
     listeners.add(
-        inside("internal", portOf(INTERNAL), ListenerPlan.Audience.BROKERS, protocols.ofBrokers()));
+        inside(
+            "internal",
+            addresses.commonPort(inputs.spec().kafka().internalPort()),
+            ListenerPlan.Audience.BROKERS,
+            protocols.ofBrokers()));
     List<Integer> ports = externalPorts();
     List<ListenerSpec> external = inputs.spec().listeners();
     ListenerAllocator allocator = new ListenerAllocator(inputs, addresses);
@@ -64,7 +67,7 @@ public final class ListenerPlanner {
           new ListenerPlan(
               listener.name(),
               kafkaName(listener.name()),
-              onKubernetes() ? ports.get(i) : 0,
+              addresses.commonPort(ports.get(i)),
               ListenerPlan.Audience.OUTSIDERS,
               Optional.of(listener.exposure()),
               Optional.of(
@@ -117,8 +120,7 @@ public final class ListenerPlanner {
    * reused yet.
    */
   private List<Integer> externalPorts() {
-    Map<String, Integer> running =
-        inputs.facts() instanceof KubernetesFacts facts ? facts.listenerPorts() : Map.of();
+    Map<String, Integer> running = addresses.listenerPorts();
     Set<Integer> used = new HashSet<>();
     used.add(inputs.spec().kafka().clientPort());
     used.add(inputs.spec().kafka().internalPort());
@@ -152,19 +154,6 @@ public final class ListenerPlanner {
         .orElseThrow();
   }
 
-  private boolean onKubernetes() {
-    return inputs.facts() instanceof KubernetesFacts;
-  }
-
-  private int portOf(int listener) {
-    if (!onKubernetes()) {
-      return 0;
-    }
-    return listener == CLIENT
-        ? inputs.spec().kafka().clientPort()
-        : inputs.spec().kafka().internalPort();
-  }
-
   private ListenerPlan inside(
       String name, int port, ListenerPlan.Audience audience, ListenerSecurity security) {
     return new ListenerPlan(
@@ -186,10 +175,7 @@ public final class ListenerPlanner {
    */
   private ListenerEndpoints outside(
       int broker, int index, ListenerPlan listener, Allotment.Share share) {
-    Endpoint reached =
-        onKubernetes()
-            ? addresses.broker(broker, index, listener.port())
-            : new Endpoint(addresses.bindHost(), share.port().orElseThrow());
+    Endpoint reached = addresses.exposed(broker, index, listener.port(), share.port());
     return new ListenerEndpoints(
         listener.kafkaName(),
         new Endpoint(addresses.bindHost(), reached.port()),

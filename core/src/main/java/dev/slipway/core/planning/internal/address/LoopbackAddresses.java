@@ -5,11 +5,16 @@ import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.PortPlan;
+import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.core.planning.internal.address.AddressScheme.ServerPort;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ResourceNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The addresses of embedded nodes: the loopback address, with reserved ports for each node. */
 public final class LoopbackAddresses implements AddressScheme {
@@ -76,6 +81,31 @@ public final class LoopbackAddresses implements AddressScheme {
   @Override
   public String dataFolder(NodeRole role, int ordinal) {
     return facts.folder() + "/" + names.node(role, ordinal) + "/data";
+  }
+
+  @Override
+  public Endpoint exposed(int ordinal, int listener, int port, OptionalInt allotted) {
+    return new Endpoint(HOST, allotted.orElseThrow());
+  }
+
+  @Override
+  public int commonPort(int port) {
+    return 0;
+  }
+
+  @Override
+  public List<PortPlan> declared(List<PortPlan> ports) {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, Integer> listenerPorts() {
+    return Map.of();
+  }
+
+  @Override
+  public int controllerPort(VoterPlan voter, int port) {
+    return voter.door().port();
   }
 
   @Override

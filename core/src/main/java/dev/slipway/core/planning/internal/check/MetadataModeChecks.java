@@ -1,6 +1,5 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -20,21 +19,19 @@ final class MetadataModeChecks {
   private MetadataModeChecks() {}
 
   static void run(PlanningContext inputs, ProblemList problems) {
-    if (inputs.facts() instanceof KubernetesFacts facts) {
-      facts
-          .deployed()
-          .map(deployed -> quorum(deployed, inputs.spec()))
-          .map(MetadataModeChecks::keeper)
-          .filter(before -> !before.equals(keeper(inputs.spec().quorum())))
-          .ifPresent(
-              before ->
-                  problems.error(
-                      ProblemCode.KEEPER_CHANGED,
-                      "quorum",
-                      keeper(inputs.spec().quorum()),
-                      before + ", where the existing cluster has its metadata",
-                      "keep the previous configuration, or use another name for the new cluster; only kraft(n) can replace ZooKeeper, by a deployment"));
-    }
+    inputs
+        .deployed()
+        .map(deployed -> quorum(deployed, inputs.spec()))
+        .map(MetadataModeChecks::keeper)
+        .filter(before -> !before.equals(keeper(inputs.spec().quorum())))
+        .ifPresent(
+            before ->
+                problems.error(
+                    ProblemCode.KEEPER_CHANGED,
+                    "quorum",
+                    keeper(inputs.spec().quorum()),
+                    before + ", where the existing cluster has its metadata",
+                    "keep the previous configuration, or use another name for the new cluster; only kraft(n) can replace ZooKeeper, by a deployment"));
   }
 
   /** Returns the quorum with the metadata. Controllers have it when a migration is finalized. */

@@ -1,6 +1,5 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.SaslSpec;
@@ -25,12 +24,10 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
     SaslChecks checks = new SaslChecks(inputs, problems);
     inputs.sasl().ifPresent(checks::ofNodes);
     inputs.sasl().filter(sasl -> inputs.security().isEmpty()).ifPresent(checks::ofClients);
-    if (inputs.facts() instanceof KubernetesFacts facts) {
-      facts
-          .deployed()
-          .map(deployed -> PlanningContext.of(deployed, facts))
-          .ifPresent(checks::since);
-    }
+    inputs
+        .deployed()
+        .map(deployed -> PlanningContext.of(deployed, inputs.facts()))
+        .ifPresent(checks::since);
   }
 
   private void invalid(String attribute, Object value, String expectation, String fix) {

@@ -199,11 +199,11 @@ public final class SecurityChecks {
   /** Refuses a change that would lock out the clients of a running cluster as a side effect. */
   private void changedDefault() {
     ListenerSecuritySpec client = security.listener(ListenerProtocols.CLIENT);
-    if (!(inputs.facts() instanceof KubernetesFacts facts) || client.authentication().isPresent()) {
+    if (client.authentication().isPresent()) {
       return;
     }
     ListenerSecurity next = protocols.of(client.name());
-    facts
+    inputs
         .deployed()
         .filter(
             deployed ->
@@ -218,7 +218,8 @@ public final class SecurityChecks {
                     && security.migrationStage() == 0)
         .map(
             deployed ->
-                new ListenerProtocols(PlanningContext.of(deployed, facts)).of(client.name()))
+                new ListenerProtocols(PlanningContext.of(deployed, inputs.facts()))
+                    .of(client.name()))
         .filter(before -> !before.equals(next))
         .ifPresent(
             before ->

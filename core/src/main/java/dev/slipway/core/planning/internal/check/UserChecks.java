@@ -1,6 +1,5 @@
 package dev.slipway.core.planning.internal.check;
 
-import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
@@ -38,12 +37,10 @@ final class UserChecks {
       return;
     }
     List<Problem> gained =
-        inputs.facts() instanceof KubernetesFacts facts
-            ? facts
-                .deployed()
-                .map(deployed -> ImplicitUsers.errors(deployed, inputs.spec(), facts))
-                .orElse(List.of())
-            : List.of();
+        inputs
+            .deployed()
+            .map(deployed -> ImplicitUsers.errors(deployed, inputs.spec(), inputs.facts()))
+            .orElse(List.of());
     (gained.isEmpty() ? ImplicitUsers.warnings(inputs) : gained).forEach(problems::add);
     Set<String> names = new HashSet<>();
     Set<String> objects = new HashSet<>();

@@ -143,6 +143,11 @@ public record PlanningContext(
     return rules.map(MeshRules::outsiders).equals(Optional.of(Outsiders.PORT_EXCLUDED));
   }
 
+  /** Returns the specification of the running cluster, if the target changes running clusters. */
+  public Optional<ClusterSpec> deployed() {
+    return facts instanceof KubernetesFacts kubernetes ? kubernetes.deployed() : Optional.empty();
+  }
+
   /** Returns whether every node has a metrics endpoint. */
   public boolean measuresNodes() {
     return monitoring.map(MonitoringSpec::nodes).orElse(false);

@@ -144,14 +144,14 @@ public final class KraftQuorum implements Quorum {
   }
 
   private String listeners(VoterPlan voter) {
-    boolean onKubernetes = inputs.facts() instanceof KubernetesFacts;
+
     return listenerNames().stream()
         .map(
             name ->
                 name
                     + "://"
                     + new Endpoint(
-                        addresses.bindHost(), onKubernetes ? port(name) : voter.door().port()))
+                        addresses.bindHost(), addresses.controllerPort(voter, port(name))))
         .collect(Collectors.joining(","));
   }
 
@@ -275,19 +275,17 @@ public final class KraftQuorum implements Quorum {
   }
 
   private List<PortPlan> ports() {
-    return inputs.facts() instanceof KubernetesFacts
-        ? listenerNames().stream()
-            .sorted()
-            .map(
-                name ->
-                    new PortPlan(
-                        name.equals(LISTENER)
-                            ? inputs.layoutOfVoters().portName(Use.CONTROLLER)
-                            : "tcp-ctrl-migr",
-                        port(name),
-                        "controllers and brokers"))
-            .toList()
-        : List.of();
+    return listenerNames().stream()
+        .sorted()
+        .map(
+            name ->
+                new PortPlan(
+                    name.equals(LISTENER)
+                        ? inputs.layoutOfVoters().portName(Use.CONTROLLER)
+                        : "tcp-ctrl-migr",
+                    port(name),
+                    "controllers and brokers"))
+        .toList();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.slipway.core.planning.internal.quorum;
 
-import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.PortSpec.Use;
 import dev.slipway.core.model.ZooKeeperSpec;
@@ -60,15 +59,10 @@ public final class ManagedZooKeeperQuorum implements Quorum {
   }
 
   private List<PortPlan> ports() {
-    return inputs.facts() instanceof KubernetesFacts
-        ? List.of(
-            new PortPlan(
-                layout.portName(Use.CLIENT), layout.port(Use.CLIENT), "brokers and probes"),
-            new PortPlan(
-                layout.portName(Use.PEER), layout.port(Use.PEER), "followers of the leader"),
-            new PortPlan(
-                layout.portName(Use.ELECTION), layout.port(Use.ELECTION), "leader election"))
-        : List.of();
+    return List.of(
+        new PortPlan(layout.portName(Use.CLIENT), layout.port(Use.CLIENT), "brokers and probes"),
+        new PortPlan(layout.portName(Use.PEER), layout.port(Use.PEER), "followers of the leader"),
+        new PortPlan(layout.portName(Use.ELECTION), layout.port(Use.ELECTION), "leader election"));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.slipway.core.planning.internal.quorum;
 
-import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.PortSpec.Use;
@@ -11,6 +10,7 @@ import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.planning.internal.address.AddressScheme;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.OfficialImages;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -21,16 +21,19 @@ import java.util.stream.Stream;
 /** Plans the workloads with their names, identities and ports. */
 public final class WorkloadPlanner {
   private final PlanningContext inputs;
+  private final AddressScheme addresses;
   private final List<ListenerPlan> listeners;
   private final Quorum quorum;
   private final List<BrokerPlan> brokers;
 
   public WorkloadPlanner(
       PlanningContext inputs,
+      AddressScheme addresses,
       List<ListenerPlan> listeners,
       Quorum quorum,
       List<BrokerPlan> brokers) {
     this.inputs = inputs;
+    this.addresses = addresses;
     this.listeners = listeners;
     this.quorum = quorum;
     this.brokers = brokers;
@@ -70,12 +73,13 @@ public final class WorkloadPlanner {
         group.asked(),
         List.copyOf(group.nodes()),
         group.fewest(),
-        Stream.concat(group.ports().stream(), metrics(group.role()).stream()).toList(),
+        addresses.declared(
+            Stream.concat(group.ports().stream(), metrics(group.role()).stream()).toList()),
         group.image());
   }
 
   private Optional<PortPlan> metrics(NodeRole role) {
-    return inputs.facts() instanceof KubernetesFacts && inputs.measuresNodes()
+    return inputs.measuresNodes()
         ? Optional.of(
             new PortPlan(
                 MonitoringPlan.PORT,
@@ -99,13 +103,11 @@ public final class WorkloadPlanner {
   }
 
   private List<PortPlan> brokerPorts() {
-    return inputs.facts() instanceof KubernetesFacts
-        ? listeners.stream()
-            .map(
-                listener ->
-                    new PortPlan(portName(listener), listener.port(), listener.audience().words()))
-            .toList()
-        : List.of();
+    return listeners.stream()
+        .map(
+            listener ->
+                new PortPlan(portName(listener), listener.port(), listener.audience().words()))
+        .toList();
   }
 
   private String portName(ListenerPlan listener) {
