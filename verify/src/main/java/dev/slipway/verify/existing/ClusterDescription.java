@@ -2,6 +2,7 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
+import dev.slipway.verify.internal.source.JavaSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
