@@ -39,6 +39,7 @@ final class KeptOptions {
     same("listeners", running, spec, ClusterSpec::listeners);
     same("security", running, spec, ClusterSpec::security);
     same("monitoring", running, spec, ClusterSpec::monitoring);
+    same("networkPolicies", running, spec, ClusterSpec::networkPolicies);
     same("kafka.clientPort", running.kafka(), spec.kafka(), KafkaSpec::clientPort);
     same("kafka.internalPort", running.kafka(), spec.kafka(), KafkaSpec::internalPort);
     same("kafka.sasl", running.kafka(), spec.kafka(), KafkaSpec::sasl);
