@@ -21,6 +21,7 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.Problem;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -46,7 +47,7 @@ public final class Samples {
    */
   public static final TestMesh EXCLUDING =
       new TestMesh(
-          "excluding",
+          "osm",
           MeshRules.builder()
               .reservedPorts(15000, 15001)
               .reservedUid(1500)
@@ -59,7 +60,7 @@ public final class Samples {
   /** A mesh like Istio: it includes external ports and accepts plaintext there. */
   public static final TestMesh PERMISSIVE =
       new TestMesh(
-          "permissive",
+          "istio",
           MeshRules.builder()
               .reservedUid(1337)
               .delivery(MeshRules.Delivery.POD_ADDRESS)
@@ -153,7 +154,7 @@ public final class Samples {
 
     @Override
     public String kind() {
-      return "test-node-port";
+      return "node-port-per-broker";
     }
 
     @Override
@@ -163,8 +164,7 @@ public final class Samples {
   }
 
   /** An exposure with a text that has a format. */
-  public record SourceRangeExposure(@Format(TextFormat.CIDR) List<String> sourceRanges)
-      implements ExposureSpec {
+  public record SourceRangeExposure(@Format(TextFormat.CIDR) List<String> sourceRanges) implements ExposureSpec {
     @Override
     public String kind() {
       return "test-guarded";
@@ -176,14 +176,28 @@ public final class Samples {
     }
   }
 
-  /** An exposure with given requirements. */
+  /** An exposure with given requirements. The manual shows its kind, so that is a real one. */
   public record StubExposure(ExposureNeeds needs) implements ExposureSpec {
+    private static final Map<Class<?>, String> KINDS =
+        Map.of(
+            ExposureNeeds.AliasOfOwn.class, "external-names",
+            ExposureNeeds.ForwardedPort.class, "port-forward",
+            ExposureNeeds.LoadBalancerOfOwn.class, "load-balancer-per-broker",
+            ExposureNeeds.PortOfOwnMachine.class, "host-port",
+            ExposureNeeds.ServerNameRouting.class, "tls-passthrough",
+            ExposureNeeds.SharedNodePort.class, "shared-node-port");
+
     @Override
     public String kind() {
-      return "test-exposure";
+      return KINDS.getOrDefault(needs.getClass(), "given");
     }
   }
 
   /** A mesh with given rules. */
-  public record TestMesh(String kind, MeshRules rules) implements MeshSpec {}
+  public record TestMesh(String kind, MeshRules rules) implements MeshSpec {
+    @Override
+    public String toString() {
+      return kind;
+    }
+  }
 }
