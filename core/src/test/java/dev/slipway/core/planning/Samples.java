@@ -164,7 +164,8 @@ public final class Samples {
   }
 
   /** An exposure with a text that has a format. */
-  public record SourceRangeExposure(@Format(TextFormat.CIDR) List<String> sourceRanges) implements ExposureSpec {
+  public record SourceRangeExposure(@Format(TextFormat.CIDR) List<String> sourceRanges)
+      implements ExposureSpec {
     @Override
     public String kind() {
       return "test-guarded";
