@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -106,17 +107,20 @@ class ClusterTest {
 
   @Test
   void leavesNoThread(@TempDir Path temp) throws Exception {
+    // Idle JVMs of earlier tests have threads, too.
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
     try (TestCluster cluster =
         TestCluster.prepare(temp, TestCluster.Layout.JVM_PER_NODE, 2, 0).up()) {
-      assertThat(slipwayThreads()).hasSize(2);
+      assertThat(slipwayThreadsBut(earlier)).hasSize(2);
       cluster.host("zk-0").kill();
-      assertThat(slipwayThreads()).hasSize(1);
+      assertThat(slipwayThreadsBut(earlier)).hasSize(1);
     }
-    assertThat(slipwayThreads()).isEmpty();
+    assertThat(slipwayThreadsBut(earlier)).isEmpty();
   }
 
-  private static List<String> slipwayThreads() {
+  private static List<String> slipwayThreadsBut(Set<Thread> earlier) {
     return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !earlier.contains(thread))
         .map(Thread::getName)
         .filter(name -> name.startsWith("slipway-"))
         .toList();
