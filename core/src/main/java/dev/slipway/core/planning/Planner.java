@@ -38,7 +38,8 @@ public final class Planner {
   /**
    * Plans a cluster. A pure function: equal arguments give equal plans.
    *
-   * @throws InvalidPlanException if the specification has errors; it contains all problems
+   * @throws InvalidPlanException if the specification has errors; it contains all problems, or only
+   *     the exceeded limits of size
    */
   public static ClusterPlan plan(ClusterSpec spec, TargetFacts facts) {
     LimitChecks.require(spec, facts.target());

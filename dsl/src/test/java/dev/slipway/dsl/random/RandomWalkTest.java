@@ -42,6 +42,11 @@ class RandomWalkTest {
       Long.getLong("walk.steps", TestGroup.SOAK.isSelected() ? 10_000_000 : 10_000);
   private static final long SEED = Long.getLong("walk.seed", 4_711);
   private static final SpecJson JSON = SpecJson.create();
+
+  /** The errors that end the planning at once. */
+  private static final Set<ProblemCode> LIMITS =
+      EnumSet.of(ProblemCode.BROKERS_TOO_MANY, ProblemCode.ABOVE_LIMIT);
+
   private static final int JSON_EVERY = 10;
 
   private final RefusalMessages refusals = new RefusalMessages();
@@ -107,7 +112,8 @@ class RandomWalkTest {
       assertThat(Planner.plan(stored ? JSON.read(JSON.write(spec)) : spec, facts)).isEqualTo(plan);
     } catch (InvalidPlanException e) {
       problems++;
-      assertThat(e.problems()).isEqualTo(expected);
+      List<Problem> oversized = expected.stream().filter(p -> LIMITS.contains(p.code())).toList();
+      assertThat(e.problems()).isEqualTo(oversized.isEmpty() ? expected : oversized);
       assertThat(e.problems().get(0).severity()).isEqualTo(Severity.ERROR);
       assertThat(e.problems())
           .allMatch(p -> !p.place().isBlank() && !p.expectation().isBlank() && !p.fix().isBlank());
