@@ -106,7 +106,7 @@ class KubernetesTargetClusterTest {
       assertThat(target(name).diff(newer).steps())
           .extracting(Step::kind)
           .contains(Kind.RESTART)
-          .endsWith(zookeeper ? Kind.FINISH : Kind.RESTART);
+          .endsWith(zookeeper ? Kind.FINISH : Kind.FINALIZE);
       Traffic traffic = Traffic.start(kafka.bootstrapServers(), TOPIC);
 
       target(name).deploy(newer).close();
