@@ -95,6 +95,7 @@ class DurationsTest {
             // TestKitTest delays for the longest time.
             "BrokerNetwork.delay",
             // Called by verify with the rest of its own limit.
+            "Access.forbiddenPorts",
             "Access.plaintext",
             "BrokerQuestion.advertised",
             "BrokerQuestion.ownSettings",
