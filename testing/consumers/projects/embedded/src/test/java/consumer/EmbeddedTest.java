@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class EmbeddedTest {
@@ -11,7 +12,7 @@ class EmbeddedTest {
   void deploysAndVerifies() {
     try (EmbeddedDeployment kafka =
         cluster().zookeeper(1).kafka(1).deployTo(EmbeddedTarget.create())) {
-      kafka.verify().orThrow();
+      kafka.verify(Duration.ofMinutes(5)).orThrow();
     }
   }
 }

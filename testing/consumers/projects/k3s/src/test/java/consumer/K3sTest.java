@@ -5,6 +5,7 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 
 import dev.slipway.k3s.K3sTarget;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Needs Docker. */
@@ -14,7 +15,7 @@ class K3sTest {
     try (K3sTarget k3s = K3sTarget.create();
         KubernetesDeployment kafka =
             cluster().zookeeper(1).kafka(1).expose(nodePortPerBroker()).deployTo(k3s)) {
-      kafka.verify().orThrow();
+      kafka.verify(Duration.ofMinutes(5)).orThrow();
     }
   }
 }
