@@ -67,7 +67,7 @@ class PageClusterTest {
       browser.screenshot("deployment");
       seen.complete(true);
       assertThat(deployment).succeedsWithin(Until.LIMIT);
-      browser.await("steps", "No deployment is running.");
+      browser.await("steps", "No change is in progress.");
 
       kafka.page().enableFaults();
       browser.press("kill shown-broker-0");

@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class ReleaseClients implements AutoCloseable {
   private static final String TOPIC = "orders";
   private static final int PARTITIONS = 4;
+  private static final Duration GOAL = Duration.ofSeconds(3);
   private static final Duration BETWEEN_RECORDS = Duration.ofMillis(100);
 
   private final ChartStandIn release;
@@ -194,7 +196,17 @@ final class ReleaseClients implements AutoCloseable {
             .send(new ProducerRecord<>(TOPIC, number % PARTITIONS, null, mechanism + " " + number))
             .get();
         if (number >= PARTITIONS) {
-          longestPause.accumulateAndGet(System.nanoTime() - begin, Math::max);
+          long pause = System.nanoTime() - begin;
+          longestPause.accumulateAndGet(pause, Math::max);
+          if (pause > GOAL.toNanos()) {
+            System.out.printf(
+                Locale.ROOT,
+                "%tT %s: a writer of partition %d has waited %.1f s%n",
+                Instant.now().toEpochMilli(),
+                release.namespace(),
+                number % PARTITIONS,
+                pause / 1e9);
+          }
         }
         LockSupport.parkNanos(BETWEEN_RECORDS.toNanos());
       }
@@ -211,10 +223,11 @@ final class ReleaseClients implements AutoCloseable {
     ledger.awaitMore(50);
     System.out.printf(
         Locale.ROOT,
-        "%s, %s: writers waited at most %.1f s (goal: 3 s)%n",
+        "%s, %s: writers waited at most %.1f s (goal: %d s)%n",
         release.namespace(),
         after,
-        longestPause.getAndSet(0) / 1e9);
+        longestPause.getAndSet(0) / 1e9,
+        GOAL.toSeconds());
     assertThat(failures).isEmpty();
     assertThat(identity()).isEqualTo(identity);
   }

@@ -48,6 +48,7 @@ import javax.tools.ToolProvider;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -329,6 +330,13 @@ class TakeoverClusterTest {
       admin.alterPartitionReassignments(moves).all().get();
       Until.met(() -> admin.listPartitionReassignments().reassignments().get().isEmpty());
       chart.dedicateControllers();
+      // A broker that still has the controller's old address is about to be fenced.
+      Until.met(
+          () ->
+              admin.describeMetadataQuorum().quorumInfo().get().observers().stream()
+                  .map(QuorumInfo.ReplicaState::replicaId)
+                  .toList()
+                  .containsAll(List.of(100, 101)));
       admin.unregisterBroker(0).all().get();
       Until.met(() -> release.inspect().obstacles().isEmpty());
       clients.assertUndisturbed("steps");
