@@ -172,7 +172,10 @@ class ZonesClusterTest {
                 .toList()) {
           assertThat(sent.get().offset()).isZero();
         }
-        assertThat(admin.describeCluster().nodes().get()).hasSize(4);
+        // The first admin client may be connected to a broker that no longer answers.
+        try (Admin later = Admin.create(settings)) {
+          assertThat(later.describeCluster().nodes().get()).hasSize(4);
+        }
         failure.awaitEnd();
       }
     }
