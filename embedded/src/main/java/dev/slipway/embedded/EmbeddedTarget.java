@@ -202,7 +202,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * ({@code -XX:MaxDirectMemorySize}). The JVM takes it only as records need it. If unspecified,
    * the limit lets every thread of the hosted brokers process the largest request that the settings
    * allow ({@code message.max.bytes}, {@code replica.fetch.max.bytes}, {@code
-   * socket.request.max.bytes}, the numbers of threads and brokers).
+   * socket.request.max.bytes}, the numbers of threads and brokers). From JDK 24 on, the buffers for
+   * sockets and files don't count against this limit.
    *
    * <p>The heap is set by the specification's {@code resources}: a JVM that hosts several nodes has
    * the sum of their heaps.

@@ -30,6 +30,7 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,6 +43,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LargeRecordsTest {
   private static final int MEBIBYTE = 1 << 20;
   private static final long SECONDS = Until.LIMIT.toSeconds();
+
+  /** The last JDK that counts its temporary buffers as direct memory (JDK-8344882). */
+  private static final int LAST_JDK_WITH_LIMIT = 23;
 
   @Test
   void readsLargeRecords() throws Exception {
@@ -77,12 +81,14 @@ class LargeRecordsTest {
   }
 
   @Test
+  @EnabledForJreRange(maxVersion = LAST_JDK_WITH_LIMIT)
   void reportsBrokerOutOfDirectMemory() throws Exception {
     exhaustDirectMemory(Layout.ONE_PROCESS);
   }
 
   @Repeat
   @Test
+  @EnabledForJreRange(maxVersion = LAST_JDK_WITH_LIMIT)
   void reportsBrokerProcessOutOfDirectMemory() throws Exception {
     exhaustDirectMemory(Layout.PROCESS_PER_NODE);
   }
