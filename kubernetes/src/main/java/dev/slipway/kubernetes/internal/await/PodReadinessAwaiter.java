@@ -43,6 +43,8 @@ public final class PodReadinessAwaiter {
   private final Set<String> ended = new HashSet<>();
   private final Set<String> toBeRestarted = new HashSet<>();
   private final Map<String, Long> refusedSince = new HashMap<>();
+  // A failure names only these nodes. The others aren't created yet.
+  private List<String> created;
   private long nextCheck = System.nanoTime() + LOG_CHECK_INTERVAL.toNanos();
 
   public PodReadinessAwaiter(
@@ -55,23 +57,26 @@ public final class PodReadinessAwaiter {
     this.progress = progress;
     this.whileWaiting = whileWaiting;
     this.plan = plan;
+    this.created = PodNames.nodes(plan);
     this.watch = watch;
     this.tracker = tracker;
     this.diagnosis = diagnosis;
   }
 
   /**
-   * Waits until every pod exists and is ready. Pods that are restarted afterwards needn't be ready,
-   * and their errors don't end the wait.
+   * Waits until pods exist and are ready. Pods that are restarted afterwards needn't be ready, and
+   * their errors don't end the wait.
    *
+   * @param nodes the names of all nodes whose StatefulSets are applied
    * @param outdated the names of the pods that are restarted afterwards
    */
-  public void servingOrRestartable(Collection<String> outdated) {
+  public void servingOrRestartable(Collection<String> nodes, Collection<String> outdated) {
+    created = List.copyOf(nodes);
     toBeRestarted.addAll(outdated);
     until(
         () -> {
           Map<String, Pod> pods = watch.pods();
-          return PodNames.nodes(plan).stream()
+          return nodes.stream()
               .allMatch(
                   name -> pods.containsKey(name) && (serves(name) || toBeRestarted.contains(name)));
         });
@@ -243,6 +248,6 @@ public final class PodReadinessAwaiter {
   private NotReadyException failure(String what) {
     return new NotReadyException(
         "Cluster '" + plan.name() + "'" + what,
-        PodNames.nodes(plan).stream().filter(name -> !serves(name)).map(diagnosis::of).toList());
+        created.stream().filter(name -> !serves(name)).map(diagnosis::of).toList());
   }
 }

@@ -1,16 +1,25 @@
 package dev.slipway.kubernetes.internal.step;
 
+import static java.util.stream.Collectors.partitioningBy;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * Applies the StatefulSets of ZooKeeper and Kafka together, since brokers wait for the quorum.
- * Returns when every pod serves or has to restart for a new configuration. Nodes that are to be
- * removed end here, except ZooKeeper servers.
+ * Applies the StatefulSets of the metadata quorum and of the brokers. Returns when every pod serves
+ * or has to restart for a new configuration. Nodes that are to be removed end here, except
+ * ZooKeeper servers.
  */
 final class ApplyStatefulSets implements DeploymentStep {
   @Override
@@ -33,18 +42,46 @@ final class ApplyStatefulSets implements DeploymentStep {
     rollout.decommission().drain();
     ControllerRemoval.of(difference)
         .removeMembers(rollout.access(), context.requests(), context.tracker());
-    context
-        .applier()
-        .apply(ZooKeeperServerRemoval.of(difference).kept(difference.of(Kind.WORKLOADS)));
+    List<HasMetadata> workloads =
+        ZooKeeperServerRemoval.of(difference).kept(difference.of(Kind.WORKLOADS));
+    if (startsControllersFirst(rollout.plan(), difference.pods().keySet())) {
+      String brokers = Ownership.named(difference.rendered().set(NodeRole.BROKER).orElseThrow());
+      Map<Boolean, List<HasMetadata>> ofBrokers =
+          workloads.stream().collect(partitioningBy(set -> Ownership.named(set).equals(brokers)));
+      context.applier().apply(ofBrokers.getOrDefault(false, List.of()));
+      context.tracker().report("await", "the brokers start when the controllers are ready");
+      pods.readiness()
+          .servingOrRestartable(
+              PodNames.nodes(rollout.plan(), NodeRole.CONTROLLER), pods.outdated());
+      workloads = ofBrokers.getOrDefault(true, List.of());
+    }
+    context.applier().apply(workloads);
     rollout.decommission().awaitTermination(rollout.access(), pods.watch());
     context
         .tracker()
         .report(
             "apply", "changes applied: " + DeploymentSteps.changes(difference).changes().size());
-    pods.readiness().servingOrRestartable(pods.outdated());
+    pods.readiness().servingOrRestartable(PodNames.nodes(rollout.plan()), pods.outdated());
     if (rollout.plan().quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers()) {
       addControllers(kraft.voters().size(), rollout);
     }
+  }
+
+  /**
+   * Checks whether the brokers must not start before the quorum has elected a lasting leader. Other
+   * brokers start together with their quorum and wait for it.
+   *
+   * <p>A broker learns the members of a dynamic quorum from the first records of the metadata log.
+   * If it fetches them from a leader that is replaced before they are committed, it truncates its
+   * log, and Kafka skips the new records at the same offsets. The broker then finds no controller.
+   *
+   * @param existing the names of the cluster's pods
+   */
+  static boolean startsControllersFirst(ClusterPlan plan, Set<String> existing) {
+    return plan.quorum() instanceof QuorumPlan.Kraft kraft
+        && !kraft.controllers().isEmpty()
+        && kraft.members().size() > 1
+        && PodNames.nodes(plan, NodeRole.BROKER).stream().noneMatch(existing::contains);
   }
 
   /**

@@ -62,6 +62,7 @@ class ControllerDataLossTest {
     for (int controller = 0; controller < 3; controller++) {
       kafka.start(name(controller));
     }
+    kafka.awaitQuorum(name(0));
     kafka.start(BROKER);
     try (Admin admin = admin()) {
       Until.met(

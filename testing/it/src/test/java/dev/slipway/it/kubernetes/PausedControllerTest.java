@@ -59,6 +59,7 @@ class PausedControllerTest {
     kafka.override(LEADER, ELECTION_TIMEOUT, "3000");
     kafka.start(FOLLOWER);
     kafka.start(LEADER);
+    kafka.awaitQuorum(FOLLOWER);
     kafka.start(BROKER);
     Until.met(() -> Files.readString(kafka.log(BROKER)).contains("Kafka Server started"));
   }

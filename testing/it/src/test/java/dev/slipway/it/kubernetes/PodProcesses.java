@@ -8,6 +8,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
@@ -204,6 +205,11 @@ final class PodProcesses implements Deployment {
 
   private synchronized @Nullable Process remove(String node) {
     return running.remove(node);
+  }
+
+  /** Waits until a controller has committed records, as a deployment does before brokers start. */
+  void awaitQuorum(String controller) throws Exception {
+    Until.met(() -> Files.readString(log(controller)).contains("Replayed a FeatureLevelRecord"));
   }
 
   /** Returns the processes of the started nodes by the names of the nodes. */
