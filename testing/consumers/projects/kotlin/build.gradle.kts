@@ -23,4 +23,5 @@ tasks.test {
     useJUnitPlatform()
     systemProperties(providers.systemPropertiesPrefixedBy("slipway.").get())
     testLogging.showStandardStreams = true
+    testLogging.setExceptionFormat("full")
 }
