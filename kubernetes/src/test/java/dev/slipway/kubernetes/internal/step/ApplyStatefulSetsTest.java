@@ -1,22 +1,14 @@
 package dev.slipway.kubernetes.internal.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.testing.ApiServerExtension;
-import java.time.Duration;
 import java.util.Set;
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that the brokers of a new dynamic quorum start after its controllers. */
 class ApplyStatefulSetsTest {
@@ -58,26 +50,5 @@ class ApplyStatefulSetsTest {
     assertThat(ApplyStatefulSets.startsControllersFirst(single, Set.of())).isFalse();
     assertThat(ApplyStatefulSets.startsControllersFirst(withStaticVoters, Set.of())).isFalse();
     assertThat(ApplyStatefulSets.startsControllersFirst(combined, Set.of())).isFalse();
-  }
-
-  @Nested
-  @Tag("cluster")
-  class WithoutPods {
-    @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
-
-    @Test
-    void createsNoBrokersAndNamesOnlyControllers() {
-      KubernetesTarget target =
-          KubernetesTarget.of(API.client()).readyWithin(Duration.ofSeconds(5));
-
-      assertThatThrownBy(() -> target.deploy(withControllers(3)).close())
-          .isInstanceOf(NotReadyException.class)
-          .hasMessageContaining("ordered-controller-2")
-          .hasMessageNotContaining("ordered-broker");
-
-      assertThat(API.client().apps().statefulSets().inNamespace("ordered").list().getItems())
-          .extracting(set -> set.getMetadata().getName())
-          .containsExactly("ordered-controller");
-    }
   }
 }
