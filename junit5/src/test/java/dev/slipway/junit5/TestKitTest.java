@@ -25,6 +25,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -103,6 +104,27 @@ class TestKitTest {
     client.awaitAssignment("kit", "kit");
     consumer.commitSync(Map.of(new TopicPartition("kit", 1), new OffsetAndMetadata(1)));
     client.awaitNoLag("kit", "kit");
+  }
+
+  @Test
+  void findsLagWhereverItsLimitEnds(TestClient client, Topic topic) {
+    client.topic(topic.name()).send("tea");
+    client.topic(topic.name()).await(1);
+
+    for (int millis = 1; millis <= 100; millis++) {
+      TestClient hasty = client.within(Duration.ofMillis(millis));
+      assertThatThrownBy(() -> hasty.awaitNoLag("idle", topic.name()), "within %d ms", millis)
+          .isInstanceOf(AssertionError.class);
+    }
+  }
+
+  @Test
+  void missesNoRecordWhenItsLimitHasPassed(TestTopic<String, String> topic) {
+    topic.assertNone(Duration.ZERO);
+    topic.send("tea");
+
+    assertThatThrownBy(() -> topic.within(Duration.ofNanos(1)).assertNone(Duration.ZERO))
+        .isInstanceOfAny(AssertionError.class, KafkaException.class);
   }
 
   @Test

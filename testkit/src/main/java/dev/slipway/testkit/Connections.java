@@ -106,6 +106,14 @@ final class Connections {
     }
   }
 
+  /**
+   * Returns the timeout for a consumer's request of offsets, which is at least a millisecond. With
+   * less, the consumer returns no offsets instead of failing, and a topic would seem empty.
+   */
+  static Duration offsetsTimeout(TimeLimit limit) {
+    return Duration.ofMillis(TimeLimit.millis(limit.left()));
+  }
+
   synchronized void close() {
     closed = true;
     if (producer != null) {

@@ -50,8 +50,10 @@ record GroupAwaiter(Admin admin, String group, String topic, TimeLimit limit) {
           List<String> behind = new ArrayList<>();
           synchronized (reader) {
             List<TopicPartition> partitions = partitions();
-            Map<TopicPartition, Long> starts = reader.beginningOffsets(partitions, limit.left());
-            Map<TopicPartition, Long> ends = reader.endOffsets(partitions, limit.left());
+            Map<TopicPartition, Long> starts =
+                reader.beginningOffsets(partitions, Connections.offsetsTimeout(limit));
+            Map<TopicPartition, Long> ends =
+                reader.endOffsets(partitions, Connections.offsetsTimeout(limit));
             for (TopicPartition partition : partitions) {
               OffsetAndMetadata offset = committed.get(partition);
               long position = offset == null ? starts.getOrDefault(partition, 0L) : offset.offset();

@@ -91,7 +91,7 @@ final class TopicCursor<K, V> {
     return use(
         reader ->
             assign(reader, limit)
-                ? reader.endOffsets(reader.assignment(), limit.left())
+                ? reader.endOffsets(reader.assignment(), Connections.offsetsTimeout(limit))
                 : Map.of());
   }
 
