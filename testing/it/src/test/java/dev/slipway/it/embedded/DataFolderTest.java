@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that data in a folder of the user outlives its cluster, and that one cluster at a time uses
  * it.
  */
+@Tag("part-data")
 class DataFolderTest {
   private final Path temp;
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * reported as running.
  */
 @Tag("thorough")
+@Tag("part-data")
 class LargeRecordsTest {
   private static final int MEBIBYTE = 1 << 20;
   private static final long SECONDS = Until.LIMIT.toSeconds();

@@ -57,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
  * them.
  */
 @Tag("thorough")
+@Tag("part-data")
 class MetadataDifferencesTest {
   private static final ClusterSpec ZOOKEEPER =
       cluster("differing")

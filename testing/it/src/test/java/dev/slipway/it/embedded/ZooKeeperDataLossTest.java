@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * order is tested, and all of them with the group {@code soak}.
  */
 @Tag("thorough")
+@Tag("part-data")
 class ZooKeeperDataLossTest {
   private EmbeddedDeployment kafka;
 

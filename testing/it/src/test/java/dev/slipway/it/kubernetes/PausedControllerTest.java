@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Repeat
 @Tag("thorough")
+@Tag("part-data")
 class PausedControllerTest {
   private static final String FOLLOWER = "pause-controller-1";
   private static final String LEADER = "pause-controller-2";

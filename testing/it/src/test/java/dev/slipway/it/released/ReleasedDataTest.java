@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that stored data folders and a stored backup still yield their records, offsets, quotas and
  * permissions.
  */
+@Tag("part-data")
 class ReleasedDataTest {
   private static final AclBinding ACL =
       new AclBinding(
