@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +37,9 @@ public final class BackupBenchmark {
                     .kafka(k -> k.brokers(1).topic(TOPIC, topic -> topic.partitions(PARTITIONS)))
                     .build())) {
       RECORDS.write(kafka.clientSettings());
+      // Fetches as much at a time as a backup. Kafka's default of 50 MiB exhausts a small heap.
+      Map<String, Object> consumer = new HashMap<>(kafka.clientSettings());
+      consumer.put("fetch.max.bytes", 8 << 20);
       Medians seconds = new Medians();
       for (int run = 0; run < runs; run++) {
         long begin = System.nanoTime();
@@ -43,7 +48,7 @@ public final class BackupBenchmark {
         seconds.add("backup", begin);
         delete(folder);
         begin = System.nanoTime();
-        RECORDS.read(kafka.clientSettings());
+        RECORDS.read(consumer);
         seconds.add("plain consumer", begin);
       }
       seconds.print();
