@@ -27,7 +27,8 @@ public final class StartBenchmark {
   /** The share of one CPU that other processes may use during an undisturbed run. */
   private static final double DISTURBED = 0.2;
 
-  private static final Duration CLEANUP_PAUSE = Duration.ofSeconds(1);
+  /** The simulated time between two test runs, in which a reused cluster removes their topics. */
+  private static final Duration BETWEEN_TEST_RUNS = Duration.ofSeconds(1);
 
   private static final String BASELINE = "spring-kafka-test, 1 + 3";
   private static final String KRAFT = "without ZooKeeper, one JVM";
@@ -71,8 +72,8 @@ public final class StartBenchmark {
             arguments[3],
             Integer.parseInt(arguments[0]));
     benchmark.prepare(Pattern.compile(arguments[4]).asPredicate());
-    benchmark.measure();
     benchmark.stopReused();
+    benchmark.measure();
     System.exit(benchmark.report());
   }
 
@@ -157,32 +158,21 @@ public final class StartBenchmark {
         .toList();
   }
 
-  /** Stops the reused clusters of earlier runs. */
+  /** Stops all reused clusters of this user, and waits for their end. */
   private void stopReused() throws IOException, InterruptedException {
     run(java(slipway, "dev.slipway.embedded.Reuse", "stop"));
   }
 
   private void measure() throws IOException, InterruptedException {
     Path errors = work.resolve("errors.log");
-    for (String reused : List.of(REUSED, REUSED_KRAFT)) {
-      List<String> command = variants.get(reused);
-      if (command != null) {
-        // A measured run ends all its processes, so another one starts the reused cluster.
-        StartRun.runAndKill(command, errors);
-      }
-    }
     // The first run fills the page cache, and its results are dropped.
     for (int run = 0; run <= runs; run++) {
       for (Map.Entry<String, List<String>> variant : variants.entrySet()) {
         delete(work.resolve("first-ever"));
-        if (variant.getKey().equals(REUSED_AFTER_KILL)) {
-          StartRun.runAndKill(variant.getValue(), errors);
-        }
-        StartRun result = withSecondAttempt(variant.getValue(), errors);
-        if (variant.getKey().startsWith(REUSED)) {
-          // Cleaning up after a run must not disturb the next one.
-          Thread.sleep(CLEANUP_PAUSE.toMillis());
-        }
+        StartRun result =
+            variant.getKey().startsWith(REUSED)
+                ? onReusedCluster(variant.getKey(), variant.getValue(), errors)
+                : withSecondAttempt(variant.getValue(), errors);
         System.out.printf("%d/%d %-36s %s%n", run, runs, variant.getKey(), result);
         if (run > 0) {
           results(variant.getKey()).add(result);
@@ -191,6 +181,27 @@ public final class StartBenchmark {
       if (run > 0) {
         later.measure(errors);
       }
+    }
+  }
+
+  /**
+   * Measures the third run on a new reused cluster, and stops the cluster. Even an idle one takes
+   * processor time from the other variants.
+   */
+  private StartRun onReusedCluster(String variant, List<String> command, Path errors)
+      throws IOException, InterruptedException {
+    try {
+      // A complete run ends all its processes, so a killed one starts the cluster.
+      StartRun.runAndKill(command, errors);
+      if (variant.equals(REUSED_AFTER_KILL)) {
+        StartRun.runAndKill(command, errors);
+      } else {
+        withSecondAttempt(command, errors);
+        Thread.sleep(BETWEEN_TEST_RUNS.toMillis());
+      }
+      return withSecondAttempt(command, errors);
+    } finally {
+      stopReused();
     }
   }
 
