@@ -97,7 +97,7 @@ final class MonitoringChecks {
           "monitoring.prometheus.patience",
           prometheus.patience(),
           ">= the interval of " + prometheus.interval() + ", the time between two scrapes",
-          "set a shorter interval, or a longer patience");
+          "set a shorter interval(...), or a longer alertAfter(...)");
     }
     if (prometheus.interval().compareTo(LONGEST_INTERVAL) > 0) {
       problems.error(
