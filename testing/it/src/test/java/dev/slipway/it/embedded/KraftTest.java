@@ -191,8 +191,9 @@ class KraftTest {
               assertThat(report.failures())
                   .anyMatch(failure -> failure.cause().contains("[" + leader + "] are down")));
 
-      assertThat(quorumProblem(kafka).orElseThrow())
-          .startsWith("controllers [" + leader + "] have not caught up");
+      // On a slow computer, the other two controllers can be in another election.
+      String behind = "controllers [" + leader + "] have not caught up";
+      Until.met(() -> quorumProblem(kafka).orElseThrow().startsWith(behind));
 
       kafka.controller(leader).start();
 
