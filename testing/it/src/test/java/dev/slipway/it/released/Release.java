@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /** A released commit, whose public API and stored files are frozen among the resources. */
 public enum Release {
   FIRST("cbee35fc"),
-  SECOND("96d3dd9f");
+  SECOND("96d3dd9f"),
+  THIRD("0b777082");
 
   private final String commit;
 

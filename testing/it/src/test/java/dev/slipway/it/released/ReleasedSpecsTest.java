@@ -27,7 +27,8 @@ class ReleasedSpecsTest {
   private final SpecJson json = SpecJson.create();
 
   static Stream<Path> files() {
-    return Stream.of(Release.values()).flatMap(release -> release.files("specifications").stream());
+    return Stream.of(Release.FIRST, Release.SECOND)
+        .flatMap(release -> release.files("specifications").stream());
   }
 
   private static Map<String, ClusterSpec> expected() {
