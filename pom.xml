@@ -25,32 +25,32 @@
     <module>exposure</module>
     <module>mesh-osm</module>
     <module>mesh-istio</module>
-    <module>monitoring</module>
-    <module>kubernetes</module>
-    <module>k3s</module>
-    <module>strimzi</module>
-    <module>bitnami</module>
-    <module>verify</module>
-    <module>tls</module>
-    <module>page</module>
-    <module>backup</module>
-    <module>node-host</module>
-    <module>kafka-server</module>
-    <module>kafka-server-4.3</module>
-    <module>embedded</module>
-    <module>testkit</module>
-    <module>junit5</module>
-    <module>spring-boot</module>
-    <module>connect-server</module>
-    <module>connect</module>
-    <module>schema-registry-server</module>
-    <module>schema-registry</module>
+    <module>operations/monitoring</module>
+    <module>targets/kubernetes</module>
+    <module>targets/k3s</module>
+    <module>targets/strimzi</module>
+    <module>targets/bitnami</module>
+    <module>operations/verify</module>
+    <module>operations/tls</module>
+    <module>operations/page</module>
+    <module>operations/backup</module>
+    <module>targets/servers/node-host</module>
+    <module>targets/servers/kafka-3.9</module>
+    <module>targets/servers/kafka-4.3</module>
+    <module>targets/embedded</module>
+    <module>fixtures/testkit</module>
+    <module>fixtures/junit5</module>
+    <module>fixtures/spring-boot</module>
+    <module>targets/servers/connect</module>
+    <module>fixtures/connect</module>
+    <module>targets/servers/schema-registry</module>
+    <module>fixtures/schema-registry</module>
     <module>quickstart</module>
     <module>examples</module>
-    <module>testing/support</module>
-    <module>testing/consumers</module>
-    <module>testing/it</module>
-    <module>testing/benchmarks</module>
+    <module>tests/support</module>
+    <module>tests/consumers</module>
+    <module>tests/it</module>
+    <module>tests/benchmarks</module>
   </modules>
 
   <properties>
@@ -105,8 +105,8 @@
     <!-- The JVMs of tests are too short-lived for the second compiler and a parallel garbage collector to pay off. -->
     <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</surefire.argLine>
     <!-- The cache folder of tests, which neither use nor change the cache of the user. -->
-    <tests.cache>${maven.multiModuleProjectDirectory}/embedded/target/cache</tests.cache>
-    <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. CONTRIBUTING.md lists them. -->
+    <tests.cache>${maven.multiModuleProjectDirectory}/targets/embedded/target/cache</tests.cache>
+    <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. docs/CONTRIBUTING.md lists them. -->
     <groups>none()</groups>
     <!-- Modules that redistribute jars have a NOTICE among their own resources, and set another name. -->
     <shared.notice>NOTICE</shared.notice>
@@ -419,7 +419,7 @@
                   <requireProperty>
                     <property>groups</property>
                     <regex>(?=.*(none|any|thorough|cluster|mesh|docker|strimzi))(none\(\)|any\(\)|thorough|cluster|mesh|beside-mesh|docker|strimzi|part-[a-z]+|repeat|soak|[,|&amp;!() ])+</regex>
-                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, cluster, mesh, docker and strimzi; repeat and soak may follow after a comma); see CONTRIBUTING.md</regexMessage>
+                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, cluster, mesh, docker and strimzi; repeat and soak may follow after a comma); see docs/CONTRIBUTING.md</regexMessage>
                   </requireProperty>
                   <dependencyConvergence/>
                   <banDuplicatePomDependencyVersions/>

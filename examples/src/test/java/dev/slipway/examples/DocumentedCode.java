@@ -1,5 +1,6 @@
 package dev.slipway.examples;
 
+import dev.slipway.testing.Modules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,15 +61,13 @@ final class DocumentedCode {
   }
 
   private static List<Path> sources() throws IOException {
-    try (Stream<Path> modules = Files.list(ROOT)) {
-      return modules
-          .map(module -> module.resolve("src/main/java"))
-          .filter(Files::isDirectory)
-          .flatMap(DocumentedCode::files)
-          .filter(path -> path.toString().endsWith(".java"))
-          .sorted()
-          .toList();
-    }
+    return Modules.product().stream()
+        .map(module -> module.resolve("src/main/java"))
+        .filter(Files::isDirectory)
+        .flatMap(DocumentedCode::files)
+        .filter(path -> path.toString().endsWith(".java"))
+        .sorted()
+        .toList();
   }
 
   private static Stream<Path> files(Path folder) {

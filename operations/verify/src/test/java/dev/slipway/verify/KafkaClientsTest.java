@@ -1,0 +1,35 @@
+package dev.slipway.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.problem.OldLibraryException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KafkaClientsTest {
+  @Test
+  void returnsCreatedClient() {
+    assertThat(KafkaClients.<String>making(() -> "made")).isEqualTo("made");
+  }
+
+  @Test
+  void refusesOldClientLibrary() {
+    assertThatThrownBy(() -> KafkaClients.requireRecent(String.class, "3.0.2"))
+        .isInstanceOf(OldLibraryException.class)
+        .hasMessage(
+            "org.apache.kafka:kafka-clients: 3.0.2 in an unknown location (expected: 3.1.0 or"
+                + " later); use a later version, it may differ from that of the brokers");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"README.md", "docs/junit5.md"})
+  void documentsMinimumVersion(String guide) {
+    assertThat(Path.of("../..", guide))
+        .content()
+        .containsPattern("kafka-clients.*" + Pattern.quote(KafkaClients.LEAST));
+  }
+}

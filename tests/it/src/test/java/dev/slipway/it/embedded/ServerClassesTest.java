@@ -1,0 +1,153 @@
+package dev.slipway.it.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.dsl.Sentence;
+import dev.slipway.embedded.EmbeddedDeployment;
+import dev.slipway.embedded.EmbeddedNode;
+import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.it.settings.NestedJars;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.jar.JarEntry;
+import java.util.jar.JarInputStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Tests the lists of classes that class-data archives are made of. After a change of servers they
+ * are rewritten by {@code mvn verify -pl tests/it -am -Dtest=ServerClassesTest
+ * -Dsurefire.failIfNoSpecifiedTests=false -Dclasses.update}.
+ */
+@Tag("thorough")
+class ServerClassesTest {
+  /** Lines to leave out: comments, and classes of class loaders that exist in one run only. */
+  private static final String IGNORED_LINES = "#.*|jdk/proxy[0-9]+/.*|.* source: .*";
+
+  /** A bundle of server jars. */
+  @SuppressWarnings("ImmutableEnumChecker") // the list is immutable
+  enum Bundle {
+    KAFKA_3("3.9.2", "kafka-3.9", MetadataMode.ZOOKEEPER, MetadataMode.BROKERS),
+    KAFKA_4("4.3.1", "kafka-4.3", MetadataMode.BROKERS);
+
+    private final String version;
+    private final String module;
+    private final List<MetadataMode> modes;
+
+    Bundle(String version, String module, MetadataMode... modes) {
+      this.version = version;
+      this.module = module;
+      this.modes = List.of(modes);
+    }
+
+    Path list() {
+      return Path.of("../../targets/servers", module, "src", "build", "classes.lst");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @EnabledIfSystemProperty(named = "classes.update", matches = ".*")
+  void updatesClassLists(Bundle bundle, @TempDir Path temp) throws Exception {
+    Set<String> loaded = new TreeSet<>();
+    for (MetadataMode mode : bundle.modes) {
+      Path list = temp.resolve(mode.name());
+      // Child processes take nothing from the environment except the Java home of their parent.
+      Path java = Files.createDirectories(temp.resolve("bin")).resolve("java");
+      String home = System.getProperty("java.home");
+      Files.writeString(
+          java,
+          "#!/bin/sh\nexec '%s/bin/java' -Xshare:off -XX:DumpLoadedClassList='%s' \"$@\"\n"
+              .formatted(home, list));
+      assertThat(java.toFile().setExecutable(true)).isTrue();
+      System.setProperty("java.home", temp.toString());
+      try {
+        for (boolean secured : List.of(false, true)) {
+          runCluster(bundle.version, mode, secured, temp.resolve("data-of-" + mode + secured));
+          Files.readAllLines(list).stream()
+              .filter(line -> !line.matches(IGNORED_LINES))
+              .forEach(loaded::add);
+        }
+      } finally {
+        System.setProperty("java.home", home);
+      }
+    }
+    Files.write(bundle.list(), loaded, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Writes a record in a transaction and reads it with a group, as most tests do. Then stops the
+   * nodes regularly, since a killed JVM loses the part of the list that it hasn't written yet.
+   */
+  private static void runCluster(String version, MetadataMode mode, boolean secured, Path data)
+      throws Exception {
+    Sentence cluster =
+        mode.begin("classes", 3)
+            .kafka(brokers -> brokers.brokers(3).version(version).topic("topic"));
+    EmbeddedDeployment kafka =
+        EmbeddedTarget.create()
+            .withoutArchive()
+            .dataIn(data)
+            .deploy(
+                (secured
+                        ? cluster.secured(
+                            security -> security.user("writer", user -> user.produce("topic")))
+                        : cluster)
+                    .build());
+    Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
+    settings.put("transactional.id", "writer");
+    try (kafka;
+        KafkaProducer<String, String> producer =
+            Clients.producer(kafka.bootstrapServers(), settings)) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("topic", "value")).get();
+      producer.commitTransaction();
+      if (!secured) {
+        Clients.read(kafka.bootstrapServers(), "topic", 1);
+      }
+      List<EmbeddedNode> brokersFirst = new ArrayList<>(kafka.nodes());
+      Collections.reverse(brokersFirst);
+      brokersFirst.forEach(EmbeddedNode::stop);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void listsOnlyClassesOfServerJars(Bundle bundle) throws IOException {
+    Set<String> known = new TreeSet<>();
+    NestedJars jars = new NestedJars(bundle.version);
+    for (String name : jars.names()) {
+      try (JarInputStream jar = new JarInputStream(jars.open(name))) {
+        for (JarEntry entry = jar.getNextJarEntry(); entry != null; entry = jar.getNextJarEntry()) {
+          known.add(entry.getName().replace(".class", ""));
+        }
+      }
+    }
+
+    List<String> listed =
+        Files.readAllLines(bundle.list()).stream()
+            .map(line -> line.replaceFirst(" .*", ""))
+            .filter(line -> line.matches("(kafka|scala|org/apache|dev/slipway)/.*"))
+            .toList();
+
+    assertThat(listed).hasSizeGreaterThan(2_000);
+    assertThat(known)
+        .as("classes of the server jars; if the servers have changed, use -Dclasses.update")
+        .containsAll(listed);
+  }
+}
