@@ -2,6 +2,7 @@ package dev.slipway.quickstart;
 
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.TimeLimit;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class MessageRoundTrip {
   static final String TOPIC = "greetings";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final ClusterPlan plan;
   private final String listener;
@@ -74,8 +75,18 @@ final class MessageRoundTrip {
       List<TopicPartition> partitions = List.of(new TopicPartition(TOPIC, partition));
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
-      long end = System.nanoTime() + PATIENCE.toNanos();
-      while (words.size() < 2 && System.nanoTime() < end) {
+      TimeLimit limit = TimeLimit.in(PATIENCE);
+      while (words.size() < 2) {
+        if (limit.passed()) {
+          throw new IllegalStateException(
+              "read through "
+                  + address
+                  + ": "
+                  + words
+                  + " within "
+                  + limit
+                  + " (expected: 2 words)");
+        }
         consumer
             .poll(Duration.ofMillis(200))
             .forEach(

@@ -1,6 +1,7 @@
 package dev.slipway.core.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.KraftMetadata.State;
 import dev.slipway.core.migration.StoreComparison.Difference;
 import dev.slipway.core.model.MigrationSpec;
@@ -307,24 +308,21 @@ public record MetadataStores(
   }
 
   private <T> T retrying(String failure, Attempt<T> attempt) {
-    while (true) {
-      try {
-        return attempt.get();
-      } catch (IOException e) {
-        if (!limit.sleep(INTERVAL)) {
-          throw new NotReadyException(
-              FailureCode.MIGRATION_INCOMPLETE,
-              "Cluster '"
-                  + plan.name()
-                  + "': "
-                  + failure
-                  + ": "
-                  + Objects.requireNonNullElse(e.getMessage(), e)
-                  + "\n  fix: check the logs of the nodes, then deploy again; before the finalization, the specification with ZooKeeper rolls back",
-              List.of(),
-              e);
-        }
-      }
+    try {
+      return Deadline.exact(limit.left())
+          .retry(INTERVAL, attempt::get, IOException.class::isInstance);
+    } catch (IOException e) {
+      throw new NotReadyException(
+          FailureCode.MIGRATION_INCOMPLETE,
+          "Cluster '"
+              + plan.name()
+              + "': "
+              + failure
+              + ": "
+              + Objects.requireNonNullElse(e.getMessage(), e)
+              + "\n  fix: check the logs of the nodes, then deploy again; before the finalization, the specification with ZooKeeper rolls back",
+          List.of(),
+          e);
     }
   }
 

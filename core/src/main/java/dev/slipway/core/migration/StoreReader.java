@@ -1,5 +1,6 @@
 package dev.slipway.core.migration;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.KraftMetadata.State;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -9,7 +10,6 @@ import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.MetadataLogClient;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.ZooKeeperClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,15 +68,13 @@ record StoreReader(ClusterPlan plan, Access access) {
 
   private static boolean awaitOffset(ZooKeeperClient client, long offset, KraftMetadata kraft)
       throws IOException {
-    TimeLimit delay = TimeLimit.in(RESPONSE);
-    while (new ZooKeeperMetadata(client.readTrees(List.of(ZooKeeperMetadata.MIGRATION)))
-            .kraftOffset()
-        < offset) {
-      if (kraft.state() != State.MIGRATION || !delay.sleep(INTERVAL)) {
-        return false;
-      }
-    }
-    return true;
+    return Deadline.exact(kraft.state() == State.MIGRATION ? RESPONSE : Duration.ZERO)
+        .until(
+            INTERVAL,
+            () ->
+                new ZooKeeperMetadata(client.readTrees(List.of(ZooKeeperMetadata.MIGRATION)))
+                        .kraftOffset()
+                    >= offset);
   }
 
   private Endpoint leader(boolean whole) throws IOException {

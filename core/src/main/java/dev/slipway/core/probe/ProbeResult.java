@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param outcome the outcome
  * @param duration the duration of the probe
  * @param seen the actual state
- * @param expected the expected state
+ * @param expected the expected state; empty if the probe depends on one that has failed
  * @param cause the likely cause of a difference; otherwise empty
  */
 public record ProbeResult(
@@ -28,7 +28,8 @@ public record ProbeResult(
     /** The actual state differs from the expected one. */
     FAILED,
     /**
-     * There was nothing to check. This is neither proof nor failure, and doesn't count as passed.
+     * There was nothing to check, or the probe depends on one that has failed. This is neither
+     * proof nor failure, and doesn't count as passed.
      */
     INCONCLUSIVE
   }
@@ -55,12 +56,14 @@ public record ProbeResult(
     return outcome == Outcome.PASSED;
   }
 
-  /** Returns one line, or three lines if the probe didn't pass. */
+  /** Returns one line, or three lines if the probe didn't pass for a reason of its own. */
   @Override
   public String toString() {
     String line =
         mark() + probe + "  " + subject + "  " + seen + "  (" + duration.toMillis() + " ms)";
-    return passed() ? line : line + "\n      expected: " + expected + "\n      likely: " + cause;
+    return passed() || expected.isEmpty()
+        ? line
+        : line + "\n      expected: " + expected + "\n      likely: " + cause;
   }
 
   private String mark() {

@@ -1,22 +1,17 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A deadline. Every duration is valid: more than a century counts as a century, so that no sum with
  * it overflows.
  */
 public final class TimeLimit {
-  private static final Duration LONGEST = Duration.ofDays(36_500);
-
-  private final Duration limit;
-  private final long nanos;
-  private final long begin = System.nanoTime();
+  private final Deadline deadline;
 
   private TimeLimit(Duration limit) {
-    this.limit = limit;
-    this.nanos = (limit.compareTo(LONGEST) < 0 ? notNegative(limit) : LONGEST).toNanos();
+    this.deadline = Deadline.exact(limit);
   }
 
   /** Starts a deadline. One with a duration of zero or less has passed at once. */
@@ -53,22 +48,22 @@ public final class TimeLimit {
 
   /** Returns the duration with which the deadline was created. */
   public Duration limit() {
-    return limit;
+    return deadline.limit();
   }
 
   /** Returns the time since the deadline was created. */
   public Duration elapsed() {
-    return Duration.ofNanos(System.nanoTime() - begin);
+    return deadline.elapsed();
   }
 
   /** Returns the remaining time; zero if the deadline has passed, at most a century. */
   public Duration left() {
-    return Duration.ofNanos(Math.max(0, nanos - (System.nanoTime() - begin)));
+    return deadline.left();
   }
 
   /** Returns whether the deadline has passed. */
   public boolean passed() {
-    return left().isZero();
+    return deadline.passed();
   }
 
   /**
@@ -76,21 +71,12 @@ public final class TimeLimit {
    * if this thread is interrupted, whose interrupt flag stays set.
    */
   public boolean sleep(Duration interval) {
-    if (passed()) {
-      return false;
-    }
-    try {
-      TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(interval));
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return !passed() && Deadline.delay(interval);
   }
 
   /** Returns the duration with which the deadline was created. */
   @Override
   public String toString() {
-    return limit.toString();
+    return deadline.toString();
   }
 }

@@ -20,6 +20,15 @@ public interface Verifier {
   VerificationReport verify(ClusterPlan plan, Access access, Duration timeout);
 
   /**
+   * Compares a running cluster with its plan within the default time limit of 30 seconds. Slipway's
+   * verifier extends this limit while the machine is overloaded.
+   */
+  @CheckReturnValue
+  default VerificationReport verify(ClusterPlan plan, Access access) {
+    return verify(plan, access, Duration.ofSeconds(30));
+  }
+
+  /**
    * Returns the verifier from the class loader of Slipway, otherwise from the context class loader
    * of this thread.
    *

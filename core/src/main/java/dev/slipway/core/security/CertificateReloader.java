@@ -1,5 +1,6 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
@@ -9,7 +10,6 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.SecurityRequests;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
@@ -18,7 +18,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,8 +41,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record CertificateReloader(SecurityPlan plan, SecuredAccess access, ClusterAdmin admin) {
   private static final Duration RESPONSE = Duration.ofSeconds(30);
-  private static final Duration FIRST_INTERVAL = Duration.ofMillis(10);
-  private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(1);
 
   private record BrokerListener(int broker, ListenerPlan listener) {
     String setting() {
@@ -120,7 +119,7 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
    */
   public Map<String, BigInteger> reload(
       Credentials stored, Credentials former, Consumer<Credentials> store, Duration timeout) {
-    TimeLimit limit = TimeLimit.in(timeout);
+    Deadline deadline = Deadline.exact(timeout);
     Map<String, String> replaced = new HashMap<>();
     for (ListenerPlan listener : plan.tlsListeners()) {
       String file = SecurityPlan.keyStore(listener);
@@ -129,19 +128,13 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
           .filter(pem -> !pem.equals(stored.files().get(file)))
           .ifPresent(pem -> replaced.put(file, pem));
     }
-    Collection<BrokerListener> pending =
-        replaced.isEmpty() ? differences(running(), stored).keySet() : running();
-    Collection<BrokerListener> requested = List.copyOf(pending);
-    Duration interval = FIRST_INTERVAL;
-    while (!pending.isEmpty()) {
-      List<String> reasons = request(pending, true);
-      boolean inTime = limit.sleep(interval);
-      Map<BrokerListener, String> differences = differences(pending, stored);
-      if (!differences.isEmpty()) { // A broker that has stopped reads the file at its start.
-        differences.keySet().retainAll(running());
-      }
-      if (!inTime && !differences.isEmpty()) {
-        differences.forEach((listener, reason) -> reasons.add(listener + ": " + reason));
+    List<BrokerListener> requested =
+        List.copyOf(replaced.isEmpty() ? differences(running(), stored).keySet() : running());
+    List<BrokerListener> pending = new ArrayList<>(requested);
+    if (!pending.isEmpty()) {
+      List<String> reasons =
+          deadline.poll(Duration.ZERO, () -> reloadOnce(pending, stored), List::isEmpty);
+      if (!reasons.isEmpty()) {
         store.accept(
             stored
                 .with(replaced)
@@ -165,8 +158,6 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
                 + "\n  fix: check the logs of these brokers, then try again",
             List.of());
       }
-      pending = differences.keySet();
-      interval = Collections.min(List.of(interval.multipliedBy(2), LONGEST_INTERVAL));
     }
     // A path that stays is deleted by the next start or deployment.
     request(requested, false);
@@ -174,6 +165,24 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
         .collect(
             Collectors.toMap(
                 ListenerPlan::name, listener -> certificate(listener, stored).getSerialNumber()));
+  }
+
+  /**
+   * Requests a reload, and removes the listeners from the list that soon present their certificate.
+   *
+   * @return the reasons why listeners remain in the list
+   */
+  private List<String> reloadOnce(List<BrokerListener> pending, Credentials stored) {
+    List<String> reasons = request(pending, true);
+    Map<BrokerListener, String> differences =
+        Deadline.exact(REQUEST_INTERVAL)
+            .poll(CHECK_INTERVAL, () -> differences(pending, stored), Map::isEmpty);
+    if (!differences.isEmpty()) { // A broker that has stopped reads the file at its start.
+      differences.keySet().retainAll(running());
+    }
+    pending.retainAll(differences.keySet());
+    differences.forEach((listener, reason) -> reasons.add(listener + ": " + reason));
+    return pending.isEmpty() ? List.of() : reasons;
   }
 
   /**

@@ -1,8 +1,8 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.probe.Pem;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
@@ -167,7 +167,7 @@ public final class GivenCertificate {
               + " by the clock of this computer)");
     }
     if (begin.isAfter(now)) {
-      TimeLimit.in(CLOCK_SKEW).sleep(Duration.between(now, begin).plusMillis(1));
+      Deadline.delay(Duration.between(now, begin).plusMillis(1));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.slipway.backup;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -36,16 +36,16 @@ final class AdminCalls {
    * new topic yet.
    */
   static <T> T ofNewTopics(String what, Supplier<KafkaFuture<T>> request) {
-    TimeLimit limit = TimeLimit.in(RETRY_LIMIT);
-    while (true) {
-      try {
-        return answer(what + ": ", request.get());
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)
-            || !limit.sleep(CHECK_INTERVAL)) {
-          throw new BackupException(what + ": " + e.getCause(), e);
-        }
-      }
+    try {
+      return Deadline.adaptive(RETRY_LIMIT)
+          .retry(
+              CHECK_INTERVAL,
+              () -> answer(what + ": ", request.get()),
+              e ->
+                  e instanceof ExecutionException
+                      && e.getCause() instanceof UnknownTopicOrPartitionException);
+    } catch (ExecutionException e) {
+      throw new BackupException(what + ": " + e.getCause(), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.backup;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
 import java.time.Duration;
 import java.util.Collection;
@@ -45,8 +46,8 @@ final class PartitionReader {
 
   private final Set<String> notes = new TreeSet<>();
 
-  /** The times since which topics have been missing. */
-  private final Map<String, Long> missing = new HashMap<>();
+  /** The missing topics, each with the time at which it counts as deleted. */
+  private final Map<String, Deadline> missing = new HashMap<>();
 
   /** The positions whose records are deleted. The consumer reports each only once. */
   private final Map<TopicPartition, Long> outOfRange = new HashMap<>();
@@ -127,8 +128,8 @@ final class PartitionReader {
     // The brokers that returned records also have the topics.
     missing.clear();
     try {
-      long began = System.nanoTime();
-      Duration lastCheck = Duration.ZERO;
+      Deadline patience = Deadline.adaptive(PATIENCE);
+      Deadline quiet = Deadline.exact(QUIET);
       long left = Long.MAX_VALUE;
       while (!ends.isEmpty()) {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> found = poll();
@@ -138,17 +139,16 @@ final class PartitionReader {
         long now = left();
         if (now < left) {
           // Uncommitted records are skipped, which is progress too.
-          began = System.nanoTime();
-          lastCheck = Duration.ZERO;
+          patience.restart();
+          quiet.restart();
         }
         left = now;
-        Duration silence = Duration.ofNanos(System.nanoTime() - began);
-        if (silence.compareTo(PATIENCE) > 0) {
+        if (patience.passed()) {
           throw new BackupException(
-              "no records received from " + ends.keySet() + " within " + PATIENCE);
+              "no records received from " + ends.keySet() + " within " + patience);
         }
-        if (silence.minus(lastCheck).compareTo(QUIET) > 0) {
-          lastCheck = silence;
+        if (quiet.passed()) {
+          quiet.restart();
           checkDeletedRecords();
         }
       }
@@ -209,15 +209,14 @@ final class PartitionReader {
     try {
       Map<String, List<PartitionInfo>> topics = consumer.listTopics(QUIET);
       Set<String> there = topics.keySet();
-      long now = System.nanoTime();
       missing.keySet().removeAll(there);
       ends.keySet().stream()
           .map(TopicPartition::topic)
           .filter(topic -> !there.contains(topic))
-          .forEach(topic -> missing.putIfAbsent(topic, now));
+          .forEach(topic -> missing.putIfAbsent(topic, Deadline.exact(GONE)));
       List<String> deleted =
           missing.entrySet().stream()
-              .filter(topic -> now - topic.getValue() >= GONE.toNanos())
+              .filter(topic -> topic.getValue().passed())
               .map(Map.Entry::getKey)
               .toList();
       deleted.forEach(topic -> notes.add(topic + " was deleted while it was read"));

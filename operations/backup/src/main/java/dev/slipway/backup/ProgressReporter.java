@@ -1,6 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.core.backup.BackupProgress;
+import dev.slipway.core.internal.time.Stopwatch;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -13,7 +14,7 @@ final class ProgressReporter {
   private final long all;
   private final LongSupplier left;
   private final long atFirst;
-  private final long began = System.nanoTime();
+  private final Stopwatch began = Stopwatch.start();
   private Duration lastReport = Duration.ZERO;
   private long bytes;
 
@@ -54,6 +55,6 @@ final class ProgressReporter {
   }
 
   private Duration elapsed() {
-    return Duration.ofNanos(System.nanoTime() - began);
+    return began.elapsed();
   }
 }

@@ -2,7 +2,7 @@ package dev.slipway.backup;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -106,22 +106,20 @@ record RestoreMarker(
                                 new ConfigEntry("message.timestamp.type", type.name),
                                 AlterConfigOp.OpType.SET))))
                 .all());
-    TimeLimit limit = TimeLimit.in(LIMIT);
+    Deadline limit = Deadline.adaptive(LIMIT);
     long own = Instant.now().minus(LIMIT).toEpochMilli();
     for (PartitionInfo partition : producer.partitionsFor(name)) {
-      while ((await(
-                      producer.send(
-                          new ProducerRecord<>(
-                              name, partition.partition(), own, null, new byte[0])))
-                  .timestamp()
-              == own)
-          != (type == TimestampType.CREATE_TIME)) {
-        if (!limit.sleep(CHECK_INTERVAL)) {
-          throw new BackupException(
-              "brokers don't apply the settings of topics within "
-                  + LIMIT
-                  + "; restore again to continue");
-        }
+      ProducerRecord<byte[], byte[]> record =
+          new ProducerRecord<>(name, partition.partition(), own, null, new byte[0]);
+      if (!limit.until(
+          CHECK_INTERVAL,
+          () ->
+              (await(producer.send(record)).timestamp() == own)
+                  == (type == TimestampType.CREATE_TIME))) {
+        throw new BackupException(
+            "brokers don't apply the settings of topics within "
+                + limit
+                + "; restore again to continue");
       }
     }
   }

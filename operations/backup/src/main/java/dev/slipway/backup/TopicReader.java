@@ -2,10 +2,11 @@ package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Range;
 import dev.slipway.backup.ClusterSnapshot.Topic;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.BackupException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -102,32 +103,31 @@ final class TopicReader {
   }
 
   private Collection<TopicListing> listed() {
-    TimeLimit limit = TimeLimit.in(STARTED);
-    while (true) {
-      Collection<TopicListing> listed =
-          AdminCalls.of(
-              "topics can't be listed",
-              admin.listTopics(new ListTopicsOptions().listInternal(true)).listings());
-      if (!listed.isEmpty() || limit.passed()) {
-        return listed;
-      }
-      limit.sleep(CHECK_INTERVAL);
-    }
+    return Deadline.adaptive(STARTED)
+        .poll(
+            CHECK_INTERVAL,
+            () ->
+                AdminCalls.of(
+                    "topics can't be listed",
+                    admin.listTopics(new ListTopicsOptions().listInternal(true)).listings()),
+            listed -> !listed.isEmpty());
   }
 
   /** Describes all topics, except Kafka's internal topics and the probe topic. */
   Map<String, TopicDescription> described() {
     Map<String, TopicDescription> described = new TreeMap<>();
-    TimeLimit limit = TimeLimit.in(RETRY_LIMIT);
-    Set<String> unknown = describe(names(), described);
-    while (!unknown.isEmpty()) {
-      // The topic was deleted after it was listed, or the broker does not have it yet.
-      if (limit.passed()) {
-        throw new BackupException("topics can't be described: no broker has " + unknown);
-      }
-      limit.sleep(CHECK_INTERVAL);
-      unknown.retainAll(names());
-      unknown = describe(unknown, described);
+    Set<String> unknown = new TreeSet<>(describe(names(), described));
+    // The topic was deleted after it was listed, or the broker does not have it yet.
+    if (!unknown.isEmpty()
+        && !Deadline.adaptive(RETRY_LIMIT)
+            .until(
+                CHECK_INTERVAL,
+                () -> {
+                  unknown.retainAll(names());
+                  unknown.retainAll(describe(unknown, described));
+                  return unknown.isEmpty();
+                })) {
+      throw new BackupException("topics can't be described: no broker has " + unknown);
     }
     return described;
   }
@@ -267,36 +267,43 @@ final class TopicReader {
       Function<K, String> topic,
       Function<Collection<K>, Function<K, KafkaFuture<V>>> request,
       BiConsumer<K, V> results) {
-    TimeLimit limit = TimeLimit.in(RETRY_LIMIT);
-    for (Collection<K> missing = keys; ; ) {
-      Function<K, KafkaFuture<V>> responses = request.apply(missing);
-      Map<K, Throwable> errors = new HashMap<>();
-      for (K key : missing) {
-        try {
-          results.accept(key, AdminCalls.of(responses.apply(key)));
-        } catch (ExecutionException e) {
-          errors.put(key, e.getCause());
-        }
-      }
-      if (!errors.isEmpty()) {
-        Map<String, Uuid> ids =
-            listed().stream().collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
-        errors.keySet().stream()
-            .map(topic)
-            .forEach(
-                name ->
-                    topics.computeIfPresent(
-                        name,
-                        (same, before) -> before.topicId().equals(ids.get(name)) ? before : null));
-        errors.keySet().removeIf(key -> !topics.containsKey(topic.apply(key)));
-      }
-      if (errors.isEmpty()
-          || !errors.values().stream().allMatch(UnknownTopicOrPartitionException.class::isInstance)
-          || !limit.sleep(CHECK_INTERVAL)) {
-        return errors;
-      }
-      missing = errors.keySet();
-    }
+    List<K> missing = new ArrayList<>(keys);
+    Deadline.Attempt<Map<K, Throwable>, RuntimeException> attempt =
+        () -> {
+          Function<K, KafkaFuture<V>> responses = request.apply(List.copyOf(missing));
+          Map<K, Throwable> errors = new HashMap<>();
+          for (K key : missing) {
+            try {
+              results.accept(key, AdminCalls.of(responses.apply(key)));
+            } catch (ExecutionException e) {
+              errors.put(key, e.getCause());
+            }
+          }
+          if (!errors.isEmpty()) {
+            Map<String, Uuid> ids =
+                listed().stream()
+                    .collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
+            errors.keySet().stream()
+                .map(topic)
+                .forEach(
+                    name ->
+                        topics.computeIfPresent(
+                            name,
+                            (same, before) ->
+                                before.topicId().equals(ids.get(name)) ? before : null));
+            errors.keySet().removeIf(key -> !topics.containsKey(topic.apply(key)));
+          }
+          missing.retainAll(errors.keySet());
+          return errors;
+        };
+    return Deadline.adaptive(RETRY_LIMIT)
+        .poll(
+            CHECK_INTERVAL,
+            attempt,
+            errors ->
+                errors.isEmpty()
+                    || !errors.values().stream()
+                        .allMatch(UnknownTopicOrPartitionException.class::isInstance));
   }
 
   private Map<String, Map<String, String>> settings(Map<String, TopicDescription> topics) {

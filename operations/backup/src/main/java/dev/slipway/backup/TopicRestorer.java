@@ -1,6 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Topic;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -111,7 +111,7 @@ final class TopicRestorer {
     now.putAll(seen);
     now.keySet().retainAll(moment.ends().keySet());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      LockSupport.parkNanos(SETTLED.toNanos());
+      Deadline.delay(SETTLED);
       Map<TopicPartition, Long> before = Map.copyOf(now);
       now.putAll(consumer.endOffsets(before.keySet()));
       if (now.equals(before)) {

@@ -3,7 +3,7 @@ package dev.slipway.page;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.sun.net.httpserver.HttpExchange;
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -79,7 +79,7 @@ final class EventStream {
 
   /** Returns the events that differ from the sent ones, and replaces these. */
   private synchronized List<Map<String, Object>> awaitOthers(Set<Map<String, Object>> sent) {
-    await(() -> !sent.containsAll(latest.values()), TimeLimit.in(HEARTBEAT));
+    await(() -> !sent.containsAll(latest.values()), Deadline.exact(HEARTBEAT));
     List<Map<String, Object>> others =
         latest.values().stream().filter(event -> !sent.contains(event)).toList();
     sent.clear();
@@ -129,16 +129,8 @@ final class EventStream {
    * Waits for a condition that changes with an event or with the browsers. Returns false at the
    * limit, after an interrupt, and if the stream is closed.
    */
-  synchronized boolean await(BooleanSupplier condition, TimeLimit limit) {
-    try {
-      while (!closed && !condition.getAsBoolean() && !limit.passed()) {
-        wait(TimeLimit.millis(limit.left()));
-      }
-      return !closed && condition.getAsBoolean();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+  synchronized boolean await(BooleanSupplier condition, Deadline limit) {
+    return limit.await(this, () -> closed || condition.getAsBoolean()) && !closed;
   }
 
   synchronized boolean isClosed() {

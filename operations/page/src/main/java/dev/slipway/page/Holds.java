@@ -1,8 +1,7 @@
 package dev.slipway.page;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,10 +26,9 @@ final class Holds {
     while (held) {
       held =
           events.await(
-                  () -> !events.hasBrowsers() || !messages.containsKey(caller),
-                  TimeLimit.in(ChronoUnit.FOREVER.getDuration()))
+                  () -> !events.hasBrowsers() || !messages.containsKey(caller), Deadline.never())
               && messages.containsKey(caller)
-              && events.await(events::hasBrowsers, TimeLimit.in(RELOAD));
+              && events.await(events::hasBrowsers, Deadline.exact(RELOAD));
     }
     messages.remove(caller);
     publish();

@@ -1,6 +1,7 @@
 package dev.slipway.page;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.target.ClusterPage;
 import dev.slipway.core.target.ClusterStatus;
@@ -105,7 +106,7 @@ final class ServedPage implements ClusterPage {
 
   @Override
   public boolean awaitBrowser(TimeLimit limit) {
-    return events.await(events::hasBrowsers, limit);
+    return events.await(events::hasBrowsers, Deadline.exact(limit.left()));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.slipway.page;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class TopicSearch implements AutoCloseable {
   private final RecordText texts;
   private final String topic;
   private final String text;
-  private final TimeLimit limit = TimeLimit.in(READ);
+  private final Deadline limit = Deadline.exact(READ);
 
   TopicSearch(PageClients clients, RecordText texts, String topic, String text) {
     this.texts = texts;
@@ -75,7 +75,7 @@ final class TopicSearch implements AutoCloseable {
                         ends.getOrDefault(partition, 0L)))
             .toList();
     List<ConsumerRecord<byte[], byte[]>> page = new ArrayList<>();
-    TimeLimit search = TimeLimit.in(SEARCH);
+    Deadline search = Deadline.exact(SEARCH);
     for (int window = PAGE; page.size() < PAGE; ) {
       List<Log> unread =
           logs.stream().filter(log -> log.found.isEmpty() && log.searchedFrom > log.start).toList();

@@ -1,10 +1,11 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -31,18 +32,16 @@ final class BootstrapProbe {
   }
 
   private ProbeResult now(Deadline deadline) {
-    long begin = System.nanoTime();
-    Duration left = deadline.left();
+    Stopwatch begin = Stopwatch.start();
     try {
       Collection<Endpoint> brokers =
-          BrokerQuestion.advertised(
-                  address, listener.security(), left.compareTo(RESPONSE) < 0 ? left : RESPONSE)
+          BrokerQuestion.advertised(address, listener.security(), deadline.attemptLimit(RESPONSE))
               .values();
       return !brokers.isEmpty() && listener.brokers().containsAll(brokers)
           ? ProbeResult.passed(
               NAME,
               listener.listener(),
-              BrokerProbes.since(begin),
+              begin.elapsed(),
               brokers.size() + " brokers from " + address)
           : failed(
               begin,
@@ -58,13 +57,8 @@ final class BootstrapProbe {
     }
   }
 
-  private ProbeResult failed(long begin, String seen, String cause) {
+  private ProbeResult failed(Stopwatch begin, String seen, String cause) {
     return ProbeResult.failed(
-        NAME,
-        listener.listener(),
-        BrokerProbes.since(begin),
-        seen,
-        "the addresses of the brokers",
-        cause);
+        NAME, listener.listener(), begin.elapsed(), seen, "the addresses of the brokers", cause);
   }
 }

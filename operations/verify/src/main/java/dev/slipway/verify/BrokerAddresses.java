@@ -29,4 +29,10 @@ record BrokerAddresses(Door door, List<Integer> ids) {
   String subject(int id) {
     return door.listener() + " of broker " + id;
   }
+
+  /** Checks whether the subject of a probe is this listener, or one broker at it. */
+  boolean hasSubject(String subject) {
+    return subject.equals(door.listener())
+        || ids.stream().map(this::subject).anyMatch(subject::equals);
+  }
 }

@@ -1,9 +1,10 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -38,9 +39,8 @@ final class BrokerIdentityProbe {
   }
 
   private ProbeResult now(Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     Endpoint address = brokers.address(broker);
-    Duration left = deadline.left();
     try {
       OptionalInt met =
           BrokerQuestion.whoAnswers(
@@ -48,10 +48,10 @@ final class BrokerIdentityProbe {
               brokers.door().security(),
               broker,
               brokers.ids(),
-              left.compareTo(ANSWER) < 0 ? left : ANSWER);
+              deadline.attemptLimit(ANSWER));
       if (met.isPresent() && met.getAsInt() == broker) {
         return ProbeResult.passed(
-            NAME, subject(), BrokerProbes.since(begin), "broker " + broker + " at " + address);
+            NAME, subject(), begin.elapsed(), "broker " + broker + " at " + address);
       }
       return failed(
           begin,
@@ -68,12 +68,11 @@ final class BrokerIdentityProbe {
       return failed(
           begin,
           "no response from " + address + ": " + KafkaErrors.seen(e),
-          "it is down, hangs, or can't be reached from here");
+          KafkaErrors.SILENT_BROKER);
     }
   }
 
-  private ProbeResult failed(long begin, String seen, String cause) {
-    return ProbeResult.failed(
-        NAME, subject(), BrokerProbes.since(begin), seen, "broker " + broker, cause);
+  private ProbeResult failed(Stopwatch begin, String seen, String cause) {
+    return ProbeResult.failed(NAME, subject(), begin.elapsed(), seen, "broker " + broker, cause);
   }
 }

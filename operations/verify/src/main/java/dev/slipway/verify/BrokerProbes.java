@@ -1,8 +1,9 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
@@ -43,20 +43,16 @@ final class BrokerProbes {
   }
 
   private List<ProbeResult> registrationNow(Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     Map<Integer, Endpoint> registered = new TreeMap<>();
     Optional<Throwable> failure = Optional.empty();
     try {
-      Collection<Node> nodes =
-          admin.describeCluster().nodes().get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+      Collection<Node> nodes = deadline.await(admin.describeCluster().nodes());
       nodes.forEach(node -> registered.put(node.id(), new Endpoint(node.host(), node.port())));
     } catch (ExecutionException | TimeoutException e) {
       failure = Optional.of(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      failure = Optional.of(e);
     }
-    Duration took = since(begin);
+    Duration took = begin.elapsed();
     List<ProbeResult> results = new ArrayList<>();
     for (int id : brokers.ids()) {
       results.add(registration(id, registered.remove(id), failure, took));
@@ -107,24 +103,22 @@ final class BrokerProbes {
   }
 
   private ProbeResult controllerNow(Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     try {
       DescribeClusterResult cluster = admin.describeCluster();
-      Node controller = cluster.controller().get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+      Node controller = deadline.await(cluster.controller());
       if (controller != null && !controller.isEmpty()) {
-        return ProbeResult.passed("controller", "kafka", since(begin), "broker " + controller.id());
+        return ProbeResult.passed(
+            "controller", "kafka", begin.elapsed(), "broker " + controller.id());
       }
       return noController(begin, "none", "no broker was elected");
     } catch (ExecutionException | TimeoutException e) {
       return noController(begin, KafkaErrors.seen(e), KafkaErrors.cause(e));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return noController(begin, KafkaErrors.seen(e), KafkaErrors.cause(e));
     }
   }
 
-  private static ProbeResult noController(long begin, String seen, String cause) {
-    return ProbeResult.failed("controller", "kafka", since(begin), seen, "one broker", cause);
+  private static ProbeResult noController(Stopwatch begin, String seen, String cause) {
+    return ProbeResult.failed("controller", "kafka", begin.elapsed(), seen, "one broker", cause);
   }
 
   /** Checks that all replicas of every partition are in sync. */
@@ -133,19 +127,12 @@ final class BrokerProbes {
   }
 
   private ProbeResult replicationNow(Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     try {
       Collection<String> names =
-          admin
-              .listTopics(new ListTopicsOptions().listInternal(true))
-              .names()
-              .get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+          deadline.await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
       Collection<TopicDescription> topics =
-          admin
-              .describeTopics(names)
-              .allTopicNames()
-              .get(deadline.left().toMillis(), TimeUnit.MILLISECONDS)
-              .values();
+          deadline.await(admin.describeTopics(names).allTopicNames()).values();
       long partitions = topics.stream().mapToLong(topic -> topic.partitions().size()).sum();
       List<String> lagging =
           topics.stream()
@@ -162,18 +149,18 @@ final class BrokerProbes {
         return ProbeResult.inconclusive(
             "replication",
             "kafka",
-            since(begin),
+            begin.elapsed(),
             "no partition to check",
             "every partition in sync",
             "no topic exists: the probe topic was not created in time");
       }
       return lagging.isEmpty()
           ? ProbeResult.passed(
-              "replication", "kafka", since(begin), partitions + " partitions in sync")
+              "replication", "kafka", begin.elapsed(), partitions + " partitions in sync")
           : ProbeResult.failed(
               "replication",
               "kafka",
-              since(begin),
+              begin.elapsed(),
               lagging.size()
                   + " of "
                   + partitions
@@ -183,23 +170,16 @@ final class BrokerProbes {
               "a broker is down, or still replicates missing records");
     } catch (ExecutionException | TimeoutException e) {
       return unknownReplication(begin, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return unknownReplication(begin, e);
     }
   }
 
-  private static ProbeResult unknownReplication(long begin, Exception failure) {
+  private static ProbeResult unknownReplication(Stopwatch begin, Exception failure) {
     return ProbeResult.failed(
         "replication",
         "kafka",
-        since(begin),
+        begin.elapsed(),
         KafkaErrors.seen(failure),
         "every partition in sync",
         KafkaErrors.cause(failure));
-  }
-
-  static Duration since(long begin) {
-    return Duration.ofNanos(System.nanoTime() - begin);
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.verify;
 
 import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -17,11 +18,11 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
 import dev.slipway.verify.internal.admin.ProbeTopic;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,25 +41,35 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class ClusterVerifier implements Verifier {
+  private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
+
   /** Creates a verifier; called by {@link java.util.ServiceLoader}. */
   public ClusterVerifier() {}
 
   @Override
   @CheckReturnValue
   public VerificationReport verify(ClusterPlan plan, Access access, Duration timeout) {
-    long begin = System.nanoTime();
+    return verify(plan, access, Deadline.exact(timeout));
+  }
+
+  @Override
+  @CheckReturnValue
+  public VerificationReport verify(ClusterPlan plan, Access access) {
+    return verify(plan, access, Deadline.adaptive(DEFAULT_LIMIT));
+  }
+
+  private static VerificationReport verify(ClusterPlan plan, Access access, Deadline deadline) {
     KafkaClients.require();
     List<Door> doors = access.doors();
     List<String> notes = notes(plan, doors);
     List<ProbeResult> results = new ArrayList<>(nothingToCheck(plan, doors));
     List<Door> permitted = permitted(plan, doors, notes);
-    Deadline deadline = Deadline.in(timeout);
     // Read-only probes can retry for half of the time. The other half is for writing and reading
     // records.
-    Deadline settled = Deadline.in(timeout.dividedBy(2));
+    Deadline settled = deadline.half();
     Leaders leaders = new Leaders();
     Queue<String> seen = new ConcurrentLinkedQueue<>();
-    try (Admins admins = new Admins(timeout);
+    try (Admins admins = new Admins(deadline);
         ProbeRunner tasks = new ProbeRunner(deadline)) {
       quorum(plan, access, tasks, settled);
       if (plan.mesh().isPresent()) {
@@ -127,19 +138,23 @@ public final class ClusterVerifier implements Verifier {
           .ifPresent(security -> new SecurityProbes(security, access, seen).begin(tasks, settled));
       for (Door door : permitted) {
         tasks.begin(
-            "round trip",
+            RoundTrip.NAME,
             door.listener(),
             () ->
                 new RoundTrip(
                         BrokerAddresses.of(plan, door),
-                        new ProbeClientFactory(door, timeout),
+                        new ProbeClientFactory(door, deadline),
                         leaders.await())
                     .run(deadline));
       }
       results.addAll(tasks.results());
     }
     notes.addAll(seen);
-    return new VerificationReport(plan.name(), results, notes, BrokerProbes.since(begin));
+    List<BrokerAddresses> listeners =
+        doors.stream().map(door -> BrokerAddresses.of(plan, door)).toList();
+    Optional<String> first = permitted.stream().map(Door::listener).findFirst();
+    return new VerificationReport(
+        plan.name(), new Causes(results, listeners, first).reconciled(), notes, deadline.elapsed());
   }
 
   /** Returns the notes of the plan, and what can't be verified from this machine. */
@@ -301,7 +316,7 @@ public final class ClusterVerifier implements Verifier {
           return List.of(result);
         });
     tasks.begin(
-        "probe topic",
+        Causes.PROBE_TOPIC,
         first.listener(),
         () -> leaders.find(BrokerAddresses.of(plan, first), admins, settled));
   }
@@ -309,14 +324,14 @@ public final class ClusterVerifier implements Verifier {
   /** The admin clients, one for each listener. */
   private static final class Admins implements AutoCloseable {
     private final Map<Door, Admin> open = new ConcurrentHashMap<>();
-    private final Duration timeout;
+    private final Deadline deadline;
 
-    Admins(Duration timeout) {
-      this.timeout = timeout;
+    Admins(Deadline deadline) {
+      this.deadline = deadline;
     }
 
     Admin of(Door door) {
-      return open.computeIfAbsent(door, unopened -> new ProbeClientFactory(door, timeout).admin());
+      return open.computeIfAbsent(door, unopened -> new ProbeClientFactory(door, deadline).admin());
     }
 
     /** Closes all clients without waiting for pending requests. */
@@ -336,7 +351,7 @@ public final class ClusterVerifier implements Verifier {
     }
 
     List<ProbeResult> find(BrokerAddresses brokers, Admins admins, Deadline deadline)
-        throws ExecutionException, InterruptedException, TimeoutException {
+        throws ExecutionException, TimeoutException {
       try {
         ids.complete(new ProbeTopic(admins.of(brokers.door()), brokers.ids()).ensure(deadline));
       } finally {

@@ -1,12 +1,13 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,13 +28,13 @@ final class ControllerProbe {
   List<ProbeResult> run(Deadline deadline) {
     Duration share = deadline.left().dividedBy(2L * voters.size());
     Duration answer = share.compareTo(LONGEST_ANSWER) < 0 ? share : LONGEST_ANSWER;
-    return List.of(deadline.check(() -> check(answer), ProbeResult::passed));
+    return List.of(deadline.check(() -> check(deadline.attemptLimit(answer)), ProbeResult::passed));
   }
 
   private ProbeResult check(Duration answer) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     ControllerLook now = ControllerLook.at(voters, access::controller, security, answer);
-    Duration took = BrokerProbes.since(begin);
+    Duration took = begin.elapsed();
     if (now.leader().isEmpty()) {
       return failed(
           took,

@@ -1,12 +1,13 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.ProbeResult.Outcome;
 import dev.slipway.core.probe.ServerStatus;
-import dev.slipway.verify.internal.request.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,12 +38,12 @@ final class ExistingQuorumProbe {
     Duration share = deadline.left().dividedBy(2L * servers.size());
     Duration answer = share.compareTo(LONGEST_ANSWER) < 0 ? share : LONGEST_ANSWER;
     return deadline.check(
-        () -> servers.stream().map(server -> check(server, answer)).toList(),
+        () -> servers.stream().map(server -> check(server, deadline.attemptLimit(answer))).toList(),
         results -> results.stream().noneMatch(result -> result.outcome() == Outcome.FAILED));
   }
 
   private ProbeResult check(Endpoint server, Duration limit) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     try {
       return result(server, FourLetterWord.status(access.existing(server), limit), begin);
     } catch (IOException e) {
@@ -50,17 +51,17 @@ final class ExistingQuorumProbe {
     }
   }
 
-  private static ProbeResult result(Endpoint server, ServerStatus status, long begin) {
+  private static ProbeResult result(Endpoint server, ServerStatus status, Stopwatch begin) {
     Optional<String> mode = status.mode();
     if (mode.filter(IN_QUORUM::contains).isPresent()) {
-      return ProbeResult.passed(NAME, server.toString(), BrokerProbes.since(begin), mode.get());
+      return ProbeResult.passed(NAME, server.toString(), begin.elapsed(), mode.get());
     }
     String answer = status.answer().strip();
     if (status.serves() || status.lacksQuorum()) {
       return ProbeResult.failed(
           NAME,
           server.toString(),
-          BrokerProbes.since(begin),
+          begin.elapsed(),
           answer,
           "a server that is part of a quorum",
           "it runs but has no quorum");
@@ -72,13 +73,9 @@ final class ExistingQuorumProbe {
             server, begin, answer, "it is not a ZooKeeper server, or does not allow srvr");
   }
 
-  private static ProbeResult inconclusive(Endpoint server, long begin, String seen, String cause) {
+  private static ProbeResult inconclusive(
+      Endpoint server, Stopwatch begin, String seen, String cause) {
     return ProbeResult.inconclusive(
-        NAME,
-        server.toString(),
-        BrokerProbes.since(begin),
-        seen,
-        "a server that is part of a quorum",
-        cause);
+        NAME, server.toString(), begin.elapsed(), seen, "a server that is part of a quorum", cause);
   }
 }

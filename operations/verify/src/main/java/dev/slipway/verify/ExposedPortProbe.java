@@ -1,5 +1,7 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
 import dev.slipway.core.plan.NodeRole;
@@ -7,7 +9,7 @@ import dev.slipway.core.plan.Party;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
+import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -31,16 +33,18 @@ final class ExposedPortProbe {
   }
 
   List<ProbeResult> run(Deadline deadline) {
-    return deadline.check(this::check, results -> results.stream().allMatch(ProbeResult::passed));
+    return deadline.check(
+        () -> check(deadline.attemptLimit(ANSWER)),
+        results -> results.stream().allMatch(ProbeResult::passed));
   }
 
-  private List<ProbeResult> check() {
+  private List<ProbeResult> check(Duration limit) {
     List<ProbeResult> results = new ArrayList<>();
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     try {
       List<Endpoint> addresses = access.exposedPortAddresses(exposedPort);
       for (int i = 0; i < addresses.size(); i++) {
-        results.add(answer(exposedPort.gates().get(i).pod(), addresses.get(i)));
+        results.add(answer(exposedPort.gates().get(i).pod(), addresses.get(i), limit));
       }
     } catch (IOException e) {
       results.add(failed(exposedPort.name() + " of " + exposedPort.of(), begin, "no address", e));
@@ -48,32 +52,32 @@ final class ExposedPortProbe {
     return results;
   }
 
-  private ProbeResult answer(String pod, Endpoint address) {
-    long begin = System.nanoTime();
+  private ProbeResult answer(String pod, Endpoint address, Duration limit) {
+    Stopwatch begin = Stopwatch.start();
     String subject = pod + " " + exposedPort.name();
     try {
       if (exposedPort.of() instanceof Party.Nodes nodes && nodes.role() == NodeRole.ZOOKEEPER) {
-        if (!FourLetterWord.status(address, ANSWER).serves()) {
+        if (!FourLetterWord.status(address, limit).serves()) {
           throw new IOException("it responds, but has no quorum");
         }
       } else {
         try (Socket socket = new Socket()) {
           socket.connect(
-              new InetSocketAddress(address.host(), address.port()), (int) ANSWER.toMillis());
+              new InetSocketAddress(address.host(), address.port()), TimeLimit.millis(limit));
         }
       }
-      return ProbeResult.passed(NAME, subject, BrokerProbes.since(begin), address.toString());
+      return ProbeResult.passed(NAME, subject, begin.elapsed(), address.toString());
     } catch (IOException e) {
       return failed(subject, begin, address.toString(), e);
     }
   }
 
   private static ProbeResult failed(
-      String subject, long begin, String address, IOException failure) {
+      String subject, Stopwatch begin, String address, IOException failure) {
     return ProbeResult.failed(
         NAME,
         subject,
-        BrokerProbes.since(begin),
+        begin.elapsed(),
         KafkaErrors.seen(failure),
         "a response from " + address,
         "a firewall blocks the connection, or the pod is not ready");

@@ -1,5 +1,7 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
@@ -22,6 +24,8 @@ public final class KafkaAdminFactory implements ClusterAdmin.Factory {
 
   @Override
   public ClusterAdmin open(Door door) {
-    return new KafkaAdmin(new ProbeClientFactory(door, PATIENCE).admin());
+    return new KafkaAdmin(
+        new ProbeClientFactory(door, Deadline.exact(Timeout.adaptive(PATIENCE).atPresentLoad()))
+            .admin());
   }
 }

@@ -2,13 +2,14 @@ package dev.slipway.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.net.URI;
@@ -40,22 +41,22 @@ final class MetricsProbe {
   }
 
   private ProbeResult servedNow(MetricsTarget target) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     String expected = "the metric " + target.proof();
     try {
       Optional<Endpoint> address = access.metrics(target);
       if (address.isEmpty()) {
         return ProbeResult.inconclusive(
-            NAME, target.name(), BrokerProbes.since(begin), "no response", expected, UNREACHED);
+            NAME, target.name(), begin.elapsed(), "no response", expected, UNREACHED);
       }
       List<String> lines = get(address.get(), MetricsTarget.PATH).lines().toList();
       long metrics = lines.stream().filter(line -> !line.startsWith("#")).count();
       return lines.stream().anyMatch(line -> isOf(target.proof(), line))
-          ? ProbeResult.passed(NAME, target.name(), BrokerProbes.since(begin), metrics + " metrics")
+          ? ProbeResult.passed(NAME, target.name(), begin.elapsed(), metrics + " metrics")
           : ProbeResult.failed(
               NAME,
               target.name(),
-              BrokerProbes.since(begin),
+              begin.elapsed(),
               metrics + " metrics, but not this one",
               expected,
               "it exports other metrics, or is still starting");
@@ -77,13 +78,13 @@ final class MetricsProbe {
   }
 
   private ProbeResult collectedNow(MonitoringPlan plan, CompanionPlan prometheus) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     String expected = plan.targets().size() + " targets up";
     try {
       Optional<Endpoint> address = access.companion(prometheus);
       if (address.isEmpty()) {
         return ProbeResult.inconclusive(
-            NAME, prometheus.name(), BrokerProbes.since(begin), "no response", expected, UNREACHED);
+            NAME, prometheus.name(), begin.elapsed(), "no response", expected, UNREACHED);
       }
       JsonNode targets =
           new ObjectMapper()
@@ -112,12 +113,12 @@ final class MetricsProbe {
 
   private static ProbeResult result(
       String prometheus,
-      long begin,
+      Stopwatch begin,
       String expected,
       int known,
       List<String> away,
       List<String> awaited) {
-    Duration took = BrokerProbes.since(begin);
+    Duration took = begin.elapsed();
     String seen = known - away.size() - awaited.size() + " targets up";
     if (!away.isEmpty()) {
       return ProbeResult.failed(NAME, prometheus, took, seen, expected, String.join("; ", away));
@@ -143,11 +144,11 @@ final class MetricsProbe {
   }
 
   private static ProbeResult unanswered(
-      String subject, long begin, String expected, Exception failure) {
+      String subject, Stopwatch begin, String expected, Exception failure) {
     return ProbeResult.failed(
         NAME,
         subject,
-        BrokerProbes.since(begin),
+        begin.elapsed(),
         KafkaErrors.seen(failure),
         expected,
         KafkaErrors.cause(failure));

@@ -1,11 +1,12 @@
 package dev.slipway.verify;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,9 @@ final class NetworkPolicyProbe {
   private NetworkPolicyProbe() {}
 
   static List<ProbeResult> run(String cluster, Access access, Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     List<Plaintext> attempts = access.forbiddenPorts(deadline.left());
-    Duration took = BrokerProbes.since(begin);
+    Duration took = begin.elapsed();
     if (attempts.isEmpty()) {
       return List.of(
           ProbeResult.inconclusive(

@@ -1,12 +1,13 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,9 +35,9 @@ final class PlaintextProbe {
   }
 
   List<ProbeResult> run(Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     List<Plaintext> attempts = access.plaintext(deadline.left());
-    return results(plan.name(), attempts, BrokerProbes.since(begin));
+    return results(plan.name(), attempts, begin.elapsed());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;
@@ -42,12 +43,27 @@ final class ProbeClientFactory {
 
   private final Door door;
   private final int millis;
+  private final int shortestMillis;
   private final int requestMillis;
+  private final int connectionMillis;
 
-  ProbeClientFactory(Door door, Duration patience) {
+  /**
+   * Creates clients for probes that end at a deadline. Each request gets more time on an overloaded
+   * machine, since one that times out starts again from the beginning.
+   */
+  ProbeClientFactory(Door door, Deadline deadline) {
+    int share = TimeLimit.millis(deadline.limit()) / REQUESTS;
+    int usual = Math.min(LONGEST_REQUEST, Math.max(SHORTEST_REQUEST, share));
     this.door = door;
-    this.millis = Math.max(2 * SHORTEST_REQUEST, TimeLimit.millis(patience));
-    this.requestMillis = Math.min(LONGEST_REQUEST, Math.max(SHORTEST_REQUEST, millis / REQUESTS));
+    this.millis = Math.max(2 * SHORTEST_REQUEST, TimeLimit.millis(deadline.mostLeft()));
+    this.shortestMillis = atPresentLoad(deadline, SHORTEST_REQUEST);
+    this.requestMillis =
+        Math.min(Math.max(usual, millis / REQUESTS), atPresentLoad(deadline, usual));
+    this.connectionMillis = atPresentLoad(deadline, CONNECTION);
+  }
+
+  private static int atPresentLoad(Deadline deadline, int millis) {
+    return TimeLimit.millis(deadline.atPresentLoad(Duration.ofMillis(millis)));
   }
 
   Admin admin() {
@@ -100,7 +116,7 @@ final class ProbeClientFactory {
     // The first metadata request can only go to this broker. An admin client would continue with
     // others.
     config.put("bootstrap.servers", broker.toString());
-    config.put("max.block.ms", SHORTEST_REQUEST);
+    config.put("max.block.ms", shortestMillis);
     Producer<String, String> producer =
         KafkaClients.making(
             () -> new KafkaProducer<>(config, new StringSerializer(), new StringSerializer()));
@@ -120,8 +136,8 @@ final class ProbeClientFactory {
     config.put("client.id", "slipway-verify-" + role + "-" + UUID.randomUUID());
     config.put("request.timeout.ms", requestMillis);
     // An address that drops packets must not use up the time for the others.
-    config.put("socket.connection.setup.timeout.ms", CONNECTION);
-    config.put("socket.connection.setup.timeout.max.ms", 2 * CONNECTION);
+    config.put("socket.connection.setup.timeout.ms", connectionMillis);
+    config.put("socket.connection.setup.timeout.max.ms", 2 * connectionMillis);
     // Until a client reconnects to a failed broker, it uses the others.
     config.put("reconnect.backoff.ms", SHORTEST_REQUEST);
     config.put("reconnect.backoff.max.ms", 2 * SHORTEST_REQUEST);

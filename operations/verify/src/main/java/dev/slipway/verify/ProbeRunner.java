@@ -1,7 +1,8 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -30,10 +30,10 @@ final class ProbeRunner implements AutoCloseable {
   }
 
   private record Task(
-      String probe, String subject, long begin, Future<List<ProbeResult>> running) {}
+      String probe, String subject, Stopwatch begin, Future<List<ProbeResult>> running) {}
 
   void begin(String probe, String subject, Callable<List<ProbeResult>> work) {
-    begun.add(new Task(probe, subject, System.nanoTime(), threads.submit(work)));
+    begun.add(new Task(probe, subject, Stopwatch.start(), threads.submit(work)));
   }
 
   /** Returns the results of all probes that were started since the last call, in that order. */
@@ -46,12 +46,17 @@ final class ProbeRunner implements AutoCloseable {
 
   private List<ProbeResult> results(Task task) {
     try {
-      return task.running.get(deadline.left().plus(LAST_WORDS).toMillis(), TimeUnit.MILLISECONDS);
+      return await(task.running);
     } catch (ExecutionException | TimeoutException e) {
       return List.of(failed(task, e));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return List.of(failed(task, e));
+    }
+  }
+
+  private <T> T await(Future<T> running) throws ExecutionException, TimeoutException {
+    try {
+      return deadline.await(running);
+    } catch (TimeoutException e) {
+      return Deadline.exact(LAST_WORDS).await(running);
     }
   }
 
@@ -59,7 +64,7 @@ final class ProbeRunner implements AutoCloseable {
     return ProbeResult.failed(
         task.probe,
         task.subject,
-        BrokerProbes.since(task.begin),
+        task.begin.elapsed(),
         KafkaErrors.seen(failure),
         "a response",
         KafkaErrors.cause(failure));

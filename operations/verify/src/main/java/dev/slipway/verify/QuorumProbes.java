@@ -1,12 +1,13 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.ServerStatus;
-import dev.slipway.verify.internal.request.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ final class QuorumProbes {
     Duration share = deadline.left().dividedBy(2L * servers.size());
     Duration answer = share.compareTo(LONGEST_ANSWER) < 0 ? share : LONGEST_ANSWER;
     return deadline.check(
-        () -> results(check(answer)), results -> results.stream().allMatch(ProbeResult::passed));
+        () -> results(check(deadline.attemptLimit(answer))),
+        results -> results.stream().allMatch(ProbeResult::passed));
   }
 
   private List<ServerObservation> check(Duration answerLimit) {
@@ -42,7 +44,7 @@ final class QuorumProbes {
   }
 
   private ServerObservation check(ServerPlan server, Duration answerLimit) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     Optional<Endpoint> endpoint = access.server(server.id());
     if (endpoint.isEmpty()) {
       return new ServerObservation(server, "not reachable from here", SILENT, begin);
@@ -111,11 +113,11 @@ final class QuorumProbes {
     private final ServerStatus status;
     private final Duration took;
 
-    ServerObservation(ServerPlan server, String seen, ServerStatus status, long begin) {
+    ServerObservation(ServerPlan server, String seen, ServerStatus status, Stopwatch begin) {
       this.server = server;
       this.seen = seen;
       this.status = status;
-      this.took = Duration.ofNanos(System.nanoTime() - begin);
+      this.took = begin.elapsed();
     }
 
     boolean serves() {

@@ -1,6 +1,7 @@
 package dev.slipway.verify;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
@@ -28,7 +29,7 @@ record RackProbe(Admin admin) {
   private static final int MOST_NAMES = 5;
 
   List<ProbeResult> run() throws ExecutionException, TimeoutException {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     Collection<Node> brokers = KafkaAdmin.answer(admin.describeCluster().nodes());
     List<Integer> without =
         brokers.stream().filter(broker -> !broker.hasRack()).map(Node::id).sorted().toList();
@@ -37,7 +38,7 @@ record RackProbe(Admin admin) {
           ProbeResult.failed(
               NAME,
               "kafka",
-              BrokerProbes.since(begin),
+              begin.elapsed(),
               "brokers without a rack: " + ShortList.of(without, MOST_NAMES),
               "a rack for each broker",
               "they have not restarted yet: deploy again"));
@@ -49,12 +50,12 @@ record RackProbe(Admin admin) {
             ? ProbeResult.passed(
                 NAME,
                 "kafka",
-                BrokerProbes.since(begin),
+                begin.elapsed(),
                 "replicas are spread over " + new TreeSet<>(racks.values()))
             : ProbeResult.failed(
                 NAME,
                 "kafka",
-                BrokerProbes.since(begin),
+                begin.elapsed(),
                 ShortList.of(crowded, MOST_NAMES),
                 "the replicas of a partition in different racks",
                 "they were placed before the brokers had these racks: call rebalance()"));

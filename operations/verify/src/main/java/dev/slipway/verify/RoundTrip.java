@@ -1,8 +1,9 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.verify.internal.admin.ProbeTopic;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -26,6 +26,8 @@ import org.apache.kafka.common.errors.InterruptException;
 
 /** Writes a record to every broker through one listener, and reads each back the same way. */
 final class RoundTrip {
+  static final String NAME = "round trip";
+
   private static final Duration POLL = Duration.ofMillis(100);
 
   private final BrokerAddresses brokers;
@@ -41,11 +43,11 @@ final class RoundTrip {
   }
 
   List<ProbeResult> run(Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     try {
       // Writing has half of the time, so that an unresponsive broker leaves time to read from the
       // others.
-      read(write(begin, Deadline.in(deadline.left().dividedBy(2))), begin, deadline);
+      read(write(begin, deadline.half()), begin, deadline);
     } catch (KafkaException e) {
       for (int broker : brokers.ids()) {
         fail(broker, begin, KafkaErrors.seen(e), KafkaErrors.cause(e));
@@ -54,14 +56,14 @@ final class RoundTrip {
     return new ArrayList<>(results.values());
   }
 
-  private Map<TopicPartition, Long> write(long begin, Deadline deadline) {
+  private Map<TopicPartition, Long> write(Stopwatch begin, Deadline deadline) {
     Map<TopicPartition, Long> written = new HashMap<>();
     Producer<String, String> producer = clients.producer();
     try {
       Map<Integer, Future<RecordMetadata>> sent = new TreeMap<>();
       for (int broker : brokers.ids()) {
         if (deadline.passed()) {
-          fail(broker, begin, "not written: timeout", "an earlier broker did not respond");
+          fail(broker, begin, "not written: timeout", KafkaErrors.NO_BROKER);
           continue;
         }
         if (!Integer.valueOf(broker).equals(leaders.get(partition(broker).partition()))) {
@@ -69,7 +71,7 @@ final class RoundTrip {
               broker,
               begin,
               "leads no partition",
-              "it is down, or was not in sync when leaders were elected");
+              "it was not in sync when leaders were elected, or has just stopped");
           continue;
         }
         TopicPartition partition = partition(broker);
@@ -82,13 +84,9 @@ final class RoundTrip {
       sent.forEach(
           (broker, future) -> {
             try {
-              RecordMetadata metadata =
-                  future.get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+              RecordMetadata metadata = deadline.await(future);
               written.put(partition(broker), metadata.offset());
             } catch (ExecutionException | TimeoutException e) {
-              refused.put(broker, e);
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
               refused.put(broker, e);
             }
           });
@@ -121,11 +119,11 @@ final class RoundTrip {
       return KafkaErrors.cause(failure);
     }
     return silent.contains(broker)
-        ? "it does not respond at its advertised address: it is down, hangs, or can't be reached"
+        ? KafkaErrors.SILENT_BROKER
         : "it responds, but has to wait for broker " + silent + ", which does not";
   }
 
-  private void read(Map<TopicPartition, Long> written, long begin, Deadline deadline) {
+  private void read(Map<TopicPartition, Long> written, Stopwatch begin, Deadline deadline) {
     if (written.isEmpty()) {
       return;
     }
@@ -140,9 +138,9 @@ final class RoundTrip {
             results.put(
                 leader(record.partition()),
                 ProbeResult.passed(
-                    "round trip",
+                    NAME,
                     brokers.subject(leader(record.partition())),
-                    BrokerProbes.since(begin),
+                    begin.elapsed(),
                     "written and read at offset " + record.offset()));
           }
         }
@@ -165,13 +163,13 @@ final class RoundTrip {
     }
   }
 
-  private void fail(int broker, long begin, String seen, String cause) {
+  private void fail(int broker, Stopwatch begin, String seen, String cause) {
     results.putIfAbsent(
         broker,
         ProbeResult.failed(
-            "round trip",
+            NAME,
             brokers.subject(broker),
-            BrokerProbes.since(begin),
+            begin.elapsed(),
             seen,
             "a record written with acks=all and read back",
             cause));

@@ -1,5 +1,7 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -17,7 +19,6 @@ import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.security.CredentialIssuer;
 import dev.slipway.core.security.Credentials;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -113,7 +114,7 @@ final class SecurityProbes {
   }
 
   private ProbeResult result(String subject, Attempts attempts, Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     String expected = "such clients are refused";
     try {
       Map<String, Boolean> refused = attempts.run(deadline.left());
@@ -124,14 +125,11 @@ final class SecurityProbes {
               .toList();
       return accepted.isEmpty()
           ? ProbeResult.passed(
-              NAME,
-              subject,
-              BrokerProbes.since(begin),
-              "refused: " + String.join(", ", refused.keySet()))
+              NAME, subject, begin.elapsed(), "refused: " + String.join(", ", refused.keySet()))
           : ProbeResult.failed(
               NAME,
               subject,
-              BrokerProbes.since(begin),
+              begin.elapsed(),
               "accepted: " + String.join(", ", accepted),
               expected,
               plan.spec().migrationStage() > 0
@@ -141,10 +139,12 @@ final class SecurityProbes {
       return ProbeResult.failed(
           NAME,
           subject,
-          BrokerProbes.since(begin),
+          begin.elapsed(),
           KafkaErrors.seen(e),
           "a response to a client with valid credentials",
-          "it is down, or its certificate or the credentials are outdated: deploy again");
+          e instanceof SocketTimeoutException
+              ? KafkaErrors.SILENT_BROKER
+              : "it is down, or its certificate or the credentials are outdated: deploy again");
     }
   }
 

@@ -1,17 +1,17 @@
 package dev.slipway.verify;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 
@@ -32,17 +32,14 @@ record TopicSettingsProbe(ClusterPlan plan, Access access, Door door, Queue<Stri
   }
 
   private ProbeResult now(Deadline deadline) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     List<String> wrong = new ArrayList<>();
     try {
       TopicSettingsLog log = TopicSettingsLog.read(plan, access);
       BrokerAddresses brokers = BrokerAddresses.of(plan, door);
       for (int broker : brokers.ids()) {
         for (var topic :
-            log.onlyOn(
-                    brokers.address(broker),
-                    door.security(),
-                    Collections.min(List.of(RESPONSE, deadline.left())))
+            log.onlyOn(brokers.address(broker), door.security(), deadline.attemptLimit(RESPONSE))
                 .entrySet()) {
           wrong.add(topic.getKey() + " has " + topic.getValue() + " on broker " + broker);
         }
@@ -50,21 +47,15 @@ record TopicSettingsProbe(ClusterPlan plan, Access access, Door door, Queue<Stri
     } catch (IOException e) {
       if (wrong.isEmpty()) {
         return ProbeResult.inconclusive(
-            NAME,
-            "kafka",
-            BrokerProbes.since(begin),
-            KafkaErrors.seen(e),
-            "a response",
-            "a node is down");
+            NAME, "kafka", begin.elapsed(), KafkaErrors.seen(e), "a response", "a node is down");
       }
     }
     return wrong.isEmpty()
-        ? ProbeResult.passed(
-            NAME, "kafka", BrokerProbes.since(begin), "as in the log of the controllers")
+        ? ProbeResult.passed(NAME, "kafka", begin.elapsed(), "as in the log of the controllers")
         : ProbeResult.failed(
             NAME,
             "kafka",
-            BrokerProbes.since(begin),
+            begin.elapsed(),
             ShortList.of(wrong, MOST_NAMES),
             "only the settings in the log of the controllers",
             "it has kept those of a deleted topic: set each to the value that you want, and then delete it if you like");

@@ -67,8 +67,7 @@ class ExistingQuorumProbeTest {
 
   private static ProbeResult probed(Endpoint server, Access access) {
     List<ProbeResult> results =
-        new ExistingQuorumProbe(List.of(server), access)
-            .run(new Countdown(Duration.ofSeconds(4)).deadline());
+        new ExistingQuorumProbe(List.of(server), access).run(Countdown.of(Duration.ofSeconds(4)));
     assertThat(results).hasSize(1);
     return results.get(0);
   }

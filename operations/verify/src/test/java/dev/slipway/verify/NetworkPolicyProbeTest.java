@@ -2,6 +2,7 @@ package dev.slipway.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Access;
@@ -9,7 +10,6 @@ import dev.slipway.core.probe.Plaintext;
 import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.ProbeResult.Outcome;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class NetworkPolicyProbeTest {
 
   private static ProbeResult result(Met... results) {
     return NetworkPolicyProbe.run(
-            "orders", new Attempts(List.of(results)), Deadline.in(Duration.ofMinutes(1)))
+            "orders", new Attempts(List.of(results)), Deadline.exact(Duration.ofMinutes(1)))
         .get(0);
   }
 

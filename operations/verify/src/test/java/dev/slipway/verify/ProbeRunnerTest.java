@@ -2,8 +2,8 @@ package dev.slipway.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -17,7 +17,7 @@ class ProbeRunnerTest {
   @Test
   void returnsResultsInStartOrder() {
     CountDownLatch secondIsDone = new CountDownLatch(1);
-    try (ProbeRunner tasks = new ProbeRunner(Deadline.in(LONG))) {
+    try (ProbeRunner tasks = new ProbeRunner(Deadline.exact(LONG))) {
       tasks.begin(
           "first",
           "a",
@@ -40,7 +40,7 @@ class ProbeRunnerTest {
 
   @Test
   void reportsExceptionOfProbe() {
-    try (ProbeRunner tasks = new ProbeRunner(Deadline.in(LONG))) {
+    try (ProbeRunner tasks = new ProbeRunner(Deadline.exact(LONG))) {
       tasks.begin(
           "controller",
           "kafka",
@@ -65,7 +65,7 @@ class ProbeRunnerTest {
   void doesNotWaitForAProbeThatHangs() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch interrupted = new CountDownLatch(1);
-    try (ProbeRunner tasks = new ProbeRunner(Deadline.in(Duration.ofMillis(10)))) {
+    try (ProbeRunner tasks = new ProbeRunner(Deadline.exact(Duration.ofMillis(10)))) {
       tasks.begin(
           "replication",
           "kafka",

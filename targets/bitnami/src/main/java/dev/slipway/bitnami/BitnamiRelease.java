@@ -1,6 +1,7 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
@@ -42,7 +43,7 @@ import java.util.function.Supplier;
  * <p>Objects are immutable: each option returns a copy.
  */
 public final class BitnamiRelease {
-  private static final Duration READY_LIMIT = Duration.ofMinutes(5);
+  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(5));
   private static final int MOST_NAMED = 30;
 
   private final TargetOptions options;
@@ -186,7 +187,7 @@ public final class BitnamiRelease {
               .ifPresent(state -> Takeover.of(options, state).rollBack());
           checked(spec).run(spec);
           return KubernetesTarget.of(options.client())
-              .readyWithin(options.limit())
+              .readyWithin(options.limit().atPresentLoad())
               .progress(options.progress())
               .attach(spec.name(), release.namespace());
         });

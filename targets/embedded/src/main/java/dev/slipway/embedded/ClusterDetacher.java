@@ -1,9 +1,10 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.embedded.internal.process.ChildResponse;
 import dev.slipway.embedded.internal.process.NodeProcess;
-import dev.slipway.embedded.internal.process.ProcessDeadline;
 import dev.slipway.embedded.internal.process.ProtocolLine;
 import dev.slipway.embedded.internal.reuse.ReusedClusterInfo;
 import dev.slipway.embedded.internal.reuse.ReusedClusterRegistry;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Detaches a launched cluster from this JVM, so that its child JVM goes on by itself and serves all
  * JVMs that reuse it.
  */
-record ClusterDetacher(ReusedClusterRegistry place, Duration patience, ProcessDeadline limit) {
+record ClusterDetacher(ReusedClusterRegistry place, Duration patience, Deadline limit) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterDetacher.class);
 
   /**
@@ -44,7 +45,7 @@ record ClusterDetacher(ReusedClusterRegistry place, Duration patience, ProcessDe
     }
     CompletableFuture<@Nullable Void> answer = process.detachFromParent(terms(own, process.pid()));
     try {
-      limit.join(answer);
+      ChildResponse.await("start", answer, limit);
     } catch (NotReadyException e) {
       if (!answer.isDone()) {
         place.forget();

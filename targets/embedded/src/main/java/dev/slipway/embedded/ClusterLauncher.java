@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -19,12 +20,12 @@ import dev.slipway.embedded.internal.folder.UserTempFolder;
 import dev.slipway.embedded.internal.network.ClusterProxies;
 import dev.slipway.embedded.internal.port.ClusterPorts;
 import dev.slipway.embedded.internal.port.PortReservations;
+import dev.slipway.embedded.internal.process.ChildResponse;
 import dev.slipway.embedded.internal.process.ClassDataArchive;
 import dev.slipway.embedded.internal.process.NodeDescriptor;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
 import dev.slipway.embedded.internal.process.NodeProcess;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
-import dev.slipway.embedded.internal.process.ProcessDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ final class ClusterLauncher {
   private final ClusterSpec spec;
   private final EmbeddedOptions options;
   private final StartupTimings phases = new StartupTimings();
-  private final ProcessDeadline limit;
+  private final Deadline limit;
   private final Optional<Consumer<MetadataStores>> beforeBrokers;
   private final ClusterProxies proxies = new ClusterProxies();
   private boolean startsBrokers = true;
@@ -61,7 +62,7 @@ final class ClusterLauncher {
     this.beforeBrokers = beforeBrokers;
     this.spec = spec;
     this.options = options;
-    this.limit = ProcessDeadline.of("start", options.limit());
+    this.limit = options.limit().start();
   }
 
   /** Starts only the ZooKeeper servers and the controllers. */
@@ -195,7 +196,9 @@ final class ClusterLauncher {
             launch(plan, nodes, files);
           });
       if (options.reuse().isPresent()) {
-        hosts.all().forEach(host -> limit.join(host.process().hold(chosen)));
+        hosts
+            .all()
+            .forEach(host -> ChildResponse.await("start", host.process().hold(chosen), limit));
       }
       if (beforeBrokers.isPresent()) {
         Map<String, EmbeddedNode> zookeeper = new LinkedHashMap<>(nodes);
@@ -239,7 +242,10 @@ final class ClusterLauncher {
                       "set users",
                       () -> security.ensureUsers(limit.left(), !folder.isTemporary())));
       if (folder.isTemporary() && spec.migration().isEmpty()) {
-        hosts.all().forEach(host -> limit.join(host.process().prefetchProducerIds()));
+        hosts
+            .all()
+            .forEach(
+                host -> ChildResponse.await("start", host.process().prefetchProducerIds(), limit));
       }
       LOG.info("Started {}: {}", plan.name(), phases);
       return new LaunchResult(deployment, runtime, chosen);

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.BrokerPlan;
@@ -37,7 +38,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,7 +50,6 @@ public final class EmbeddedDeployment implements Deployment {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedDeployment.class);
 
   private static final String BOOTSTRAP = "bootstrap.servers";
-  private static final Duration VERIFY_LIMIT = Duration.ofSeconds(30);
   private static final Duration GRACE = Duration.ofSeconds(20);
 
   private final String name;
@@ -255,14 +254,18 @@ public final class EmbeddedDeployment implements Deployment {
   @Override
   @CheckReturnValue
   public VerificationReport verify() {
-    return verify(VERIFY_LIMIT);
+    return completed(verifier().verify(plan(), new Loopback()));
   }
 
   @Override
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
     Duration most = TimeLimit.positive("verification limit", limit);
-    VerificationReport probed = verifier().verify(plan(), new Loopback(), most);
+    return completed(verifier().verify(plan(), new Loopback(), most));
+  }
+
+  /** Adds what only this process knows to a report, and keeps it for the page. */
+  private VerificationReport completed(VerificationReport probed) {
     VerificationReport report =
         EmbeddedSecurity.of(plan()).map(security -> security.withExpiry(probed)).orElse(probed);
     List<String> notes = new ArrayList<>(report.notes());
@@ -428,11 +431,9 @@ public final class EmbeddedDeployment implements Deployment {
                 .map(EmbeddedNode::flushData)
                 .toArray(CompletableFuture[]::new));
     try {
-      stopped.get(GRACE.toMillis(), TimeUnit.MILLISECONDS);
+      Deadline.adaptive(GRACE).await(stopped);
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("Not every {} of {} stopped gracefully: {}", role.word(), name, e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

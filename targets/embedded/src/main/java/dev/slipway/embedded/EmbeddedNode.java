@@ -1,6 +1,8 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.MachineFacts.State;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.ServerPlan;
@@ -8,10 +10,10 @@ import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterStatus;
+import dev.slipway.embedded.internal.process.ChildResponse;
 import dev.slipway.embedded.internal.process.LogTail;
 import dev.slipway.embedded.internal.process.NodeDescriptor;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
-import dev.slipway.embedded.internal.process.ProcessDeadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedNode implements ClusterNode {
   private final NodeDescriptor node;
   private final NodeProcessSupervisor host;
-  private final Duration limit;
+  private final Timeout limit;
   private final ReentrantLock turn = new ReentrantLock();
   private volatile State state;
 
@@ -41,7 +43,7 @@ public final class EmbeddedNode implements ClusterNode {
   private volatile boolean killed;
 
   /** Creates a node in the given state. */
-  EmbeddedNode(NodeDescriptor node, NodeProcessSupervisor host, State state, Duration limit) {
+  EmbeddedNode(NodeDescriptor node, NodeProcessSupervisor host, State state, Timeout limit) {
     this.node = node;
     this.host = host;
     this.state = state;
@@ -85,18 +87,18 @@ public final class EmbeddedNode implements ClusterNode {
   public void start() {
     exclusively(
         () -> {
-          ProcessDeadline waiting = ProcessDeadline.of("start " + name(), limit);
-          waiting.join(givenUp);
+          Deadline waiting = limit.start();
+          ChildResponse.await("start " + name(), givenUp, waiting);
           if (state == State.STOPPED) {
             beginWithin(waiting);
           }
         });
   }
 
-  private void beginWithin(ProcessDeadline waiting) {
+  private void beginWithin(Deadline waiting) {
     CompletableFuture<@Nullable Void> started = begin();
     try {
-      waiting.join(started);
+      ChildResponse.await("start " + name(), started, waiting);
     } catch (NotReadyException e) {
       if (!started.isDone()) {
         givenUp = end().handle((done, failure) -> null);
@@ -119,7 +121,7 @@ public final class EmbeddedNode implements ClusterNode {
             host.process().resume();
           }
           if (state != State.STOPPED) {
-            ProcessDeadline.of("stop " + name(), limit).join(end());
+            ChildResponse.await("stop " + name(), end(), limit.start());
           }
         });
   }

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ record EmbeddedOptions(
     Optional<Path> data,
     Optional<Path> cache,
     Set<Feature> ignored,
-    Duration limit,
+    Timeout limit,
     ClassDataArchiveMode archive,
     Optional<DataSize> directMemory,
     Optional<Duration> reuse,
@@ -30,7 +31,7 @@ record EmbeddedOptions(
     boolean networkFaults,
     List<Path> plugins,
     boolean startsWarm) {
-  private static final Duration READY_LIMIT = Duration.ofMinutes(2);
+  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(2));
 
   EmbeddedOptions {
     ignored = Set.copyOf(ignored);
@@ -93,7 +94,7 @@ record EmbeddedOptions(
     Optional<Path> data;
     Optional<Path> cache;
     Set<Feature> ignored;
-    Duration limit;
+    Timeout limit;
     ClassDataArchiveMode archive;
     Optional<DataSize> directMemory;
     Optional<Duration> reuse;

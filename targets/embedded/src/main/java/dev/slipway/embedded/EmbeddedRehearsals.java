@@ -1,6 +1,8 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.internal.time.Stopwatch;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.migration.Rehearsal;
@@ -44,7 +46,7 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
         EmbeddedOptions.unspecified(ClassDataArchiveMode.of(Configuration.ofProcess()))
             .with(
                 draft -> {
-                  draft.limit = limit.limit();
+                  draft.limit = Timeout.exact(limit.limit());
                   draft.startsWarm = false;
                 }));
   }
@@ -65,7 +67,7 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
       EmbeddedOptions inCopy = options.with(draft -> draft.data = Optional.of(files.root()));
       MetadataInventory after = copy.inventory();
       for (Phase phase : EnumSet.range(Phase.CONTROLLERS, Phase.FINALIZATION)) {
-        TimeLimit time = TimeLimit.in(options.limit());
+        Stopwatch time = Stopwatch.start();
         try (EmbeddedDeployment cluster =
             new ClusterLauncher(
                     stage(migration, phase),
@@ -75,7 +77,7 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
                         : Optional.empty())
                 .run()
                 .deployment()) {
-          after = cluster.metadata(options.limit()).awaitPhase();
+          after = cluster.metadata(options.limit().atPresentLoad()).awaitPhase();
           durations.put(phase, time.elapsed());
         }
       }

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.internal.credential.CertificateExpiry;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -29,7 +30,7 @@ import java.util.Optional;
  * credentials of clients.
  */
 record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
-  private static final Duration RENEWAL_LIMIT = Duration.ofMinutes(1);
+  private static final Timeout RENEWAL_LIMIT = Timeout.adaptive(Duration.ofMinutes(1));
 
   static Optional<EmbeddedSecurity> of(ClusterPlan cluster) {
     return SecurityPlan.of(cluster).map(EmbeddedSecurity::new);
@@ -88,7 +89,7 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
     try (ClusterAdmin admin = admin()) {
       files.store(renewed);
       return new CertificateReloader(plan, this, admin)
-          .reload(renewed, former, files::store, RENEWAL_LIMIT);
+          .reload(renewed, former, files::store, RENEWAL_LIMIT.atPresentLoad());
     }
   }
 

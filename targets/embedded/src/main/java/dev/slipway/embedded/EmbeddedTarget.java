@@ -4,6 +4,7 @@ import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.CheckReturnValue;
@@ -194,7 +195,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @CheckReturnValue
   public EmbeddedTarget readyWithin(Duration limit) {
-    return with(draft -> draft.limit = TimeLimit.positive("limit", limit));
+    return with(draft -> draft.limit = Timeout.exact(TimeLimit.positive("limit", limit)));
   }
 
   /**

@@ -101,7 +101,9 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
     try (EmbeddedDeployment quorums =
         new ClusterLauncher(migration.deployed(), options).runWithoutBrokers()) {
       differences =
-          quorums.metadata(options.limit(), options.discardsDifferences()).copyToZooKeeper();
+          quorums
+              .metadata(options.limit().atPresentLoad(), options.discardsDifferences())
+              .copyToZooKeeper();
     } catch (NotReadyException e) {
       if (!isOfControllers(e)) {
         throw e;
@@ -140,7 +142,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
   Rehearsal rehearse() {
     ZooKeeperMetadata metadata;
     try (EmbeddedDeployment cluster = launch(migration.deployed())) {
-      metadata = cluster.metadata(options.limit()).zookeeper();
+      metadata = cluster.metadata(options.limit().atPresentLoad()).zookeeper();
     }
     List<Problem> problems = problems(metadata);
     return problems.isEmpty()
@@ -165,7 +167,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
 
   /** Checks the cluster with ZooKeeper, and stores its id for the controllers. */
   private void prepare(EmbeddedDeployment cluster) {
-    ZooKeeperMetadata metadata = cluster.metadata(options.limit()).zookeeper();
+    ZooKeeperMetadata metadata = cluster.metadata(options.limit().atPresentLoad()).zookeeper();
     require(problems(metadata));
     try {
       files.setClusterId(metadata.clusterId());

@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -9,11 +10,11 @@ import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.replica.MissingReplicas;
+import dev.slipway.embedded.internal.process.ChildResponse;
 import dev.slipway.embedded.internal.process.LogTail;
 import dev.slipway.embedded.internal.process.NodeFailure;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
 import dev.slipway.embedded.internal.process.NodeProcess;
-import dev.slipway.embedded.internal.process.ProcessDeadline;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,16 +34,13 @@ final class NodeStarter {
   private final ClusterPlan plan;
   private final Map<String, EmbeddedNode> nodes;
   private final NodeFailureLog failures;
-  private final ProcessDeadline limit;
+  private final Deadline limit;
 
   /** The reason to report if the time limit passes now. */
   private volatile String lacking = "is running, but does not have all cluster metadata yet";
 
   NodeStarter(
-      ClusterPlan plan,
-      Map<String, EmbeddedNode> nodes,
-      NodeFailureLog failures,
-      ProcessDeadline limit) {
+      ClusterPlan plan, Map<String, EmbeddedNode> nodes, NodeFailureLog failures, Deadline limit) {
     this.plan = plan;
     this.nodes = nodes;
     this.failures = failures;
@@ -57,19 +55,18 @@ final class NodeStarter {
         .forEach(node -> started.put(node.name(), node.begin()));
     CompletableFuture<?>[] futures = started.values().toArray(CompletableFuture[]::new);
     try {
-      limit.join(allOrFirstFailure(futures));
+      ChildResponse.await("start", allOrFirstFailure(futures), limit);
     } catch (NotReadyException e) {
       throw notStarted(started, e);
     }
     Map<ServerPlan, String> silent =
-        new QuorumAwaiter(plan.servers())
-            .await(limit.left(), failures.first()::isCompletedExceptionally);
+        new QuorumAwaiter(plan.servers()).await(limit, failures.first()::isCompletedExceptionally);
     if (!failures.all().isEmpty()) {
       throw new NotReadyException(headline(), failures());
     }
     if (!silent.isEmpty()) {
       throw new NotReadyException(
-          headline() + " within " + limit.limit(),
+          headline() + " within " + limit,
           silent.entrySet().stream()
               .map(server -> failure(nodes.get(server.getKey().name()), server.getValue()))
               .toList());
@@ -124,7 +121,7 @@ final class NodeStarter {
         });
     // Nodes that wait for a failed node are not reported as failures.
     return new NotReadyException(
-        headline() + (failed.isEmpty() ? " within " + limit.limit() : ""),
+        headline() + (failed.isEmpty() ? " within " + limit : ""),
         failed.isEmpty() ? unfinished : failed,
         cause);
   }
@@ -156,7 +153,7 @@ final class NodeStarter {
     String bootstrap = EmbeddedDeployment.adminBootstrap(plan);
     int brokers = plan.brokers().size();
     CompletableFuture<@Nullable Void> settled =
-        process.awaitBrokers(bootstrap, brokers, limit.left());
+        process.awaitBrokers(bootstrap, brokers, limit.mostLeft());
     if (missing.isPresent() && brokers > 1) {
       // This comes before the features and the setting, which may raise the minimum of replicas in
       // sync.
@@ -170,20 +167,23 @@ final class NodeStarter {
                           () -> addReplicas(process, bootstrap, missing.get())));
     }
     if (isKept && plan.quorum() instanceof QuorumPlan.Kraft) {
-      settled = settled.thenCompose(nothing -> process.upgradeFeatures(bootstrap, limit.left()));
+      settled =
+          settled.thenCompose(nothing -> process.upgradeFeatures(bootstrap, limit.mostLeft()));
     }
 
     if (dynamicSetting.isPresent()) {
       settled =
           settled.thenCompose(
-              nothing -> process.configureBrokers(bootstrap, dynamicSetting.get(), limit.left()));
+              nothing ->
+                  process.configureBrokers(bootstrap, dynamicSetting.get(), limit.mostLeft()));
     }
     if (!plan.topics().isEmpty()) {
       // The controller places replicas only on brokers that are in its metadata.
       settled =
           settled
               .thenCompose(nothing -> awaitMetadata(List.of()))
-              .thenCompose(nothing -> process.createTopics(bootstrap, topicsFile, limit.left()));
+              .thenCompose(
+                  nothing -> process.createTopics(bootstrap, topicsFile, limit.mostLeft()));
     }
     // A client may send its first request to any broker, so all need the metadata.
     List<String> topics = plan.topics().stream().map(TopicPlan::name).toList();
@@ -195,17 +195,17 @@ final class NodeStarter {
                   nothing ->
                       step(
                           "not all partitions have a leader yet",
-                          () -> process.awaitLeaders(bootstrap, limit.left())))
+                          () -> process.awaitLeaders(bootstrap, limit.mostLeft())))
               .thenCompose(this::awaitMetadata);
     }
     try {
-      limit.join(allOrFirstFailure(settled));
+      ChildResponse.await("start", allOrFirstFailure(settled), limit);
     } catch (NotReadyException e) {
       if (!e.failures().isEmpty()) {
         throw new NotReadyException(headline(), e.failures(), e);
       }
       throw new NotReadyException(
-          headline() + " within " + limit.limit(),
+          headline() + " within " + limit,
           plan.brokers().stream()
               .map(broker -> nodes.get(broker.name()))
               .map(node -> failure(node, lacking))
@@ -232,20 +232,20 @@ final class NodeStarter {
     Map<Integer, String> racks =
         plan.brokers().stream().collect(Collectors.toMap(BrokerPlan::id, broker -> ""));
     return process
-        .listReplicas(bootstrap, limit.left())
+        .listReplicas(bootstrap, limit.mostLeft())
         .thenCompose(
             there ->
                 process
                     .placeReplicas(
                         bootstrap,
                         missing.among(there.partitions(), racks, there.withOwnMinimum()),
-                        limit.left())
+                        limit.mostLeft())
                     .thenCompose(
                         nothing ->
                             process.removeMinimums(
                                 bootstrap,
                                 missing.withOutdatedMinimum(there.withOwnMinimum()),
-                                limit.left())));
+                                limit.mostLeft())));
   }
 
   /**
@@ -253,7 +253,7 @@ final class NodeStarter {
    * topics.
    */
   private CompletableFuture<Void> awaitMetadata(List<String> topics) {
-    return forAllBrokers(host -> host.awaitMetadata(plan.brokerIds(), topics, limit.left()));
+    return forAllBrokers(host -> host.awaitMetadata(plan.brokerIds(), topics, limit.mostLeft()));
   }
 
   /** Returns a future that completes when a request to each process with brokers has completed. */

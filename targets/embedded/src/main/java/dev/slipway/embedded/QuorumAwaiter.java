@@ -1,11 +1,12 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ServerStatus;
-import dev.slipway.core.probe.TimeLimit;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,20 +33,22 @@ final class QuorumAwaiter {
    * @param hasFailed returns whether the start has failed, so that waiting is useless
    * @return the servers that do not serve requests, each with its last state
    */
-  Map<ServerPlan, String> await(Duration limit, BooleanSupplier hasFailed) {
-    TimeLimit running = TimeLimit.in(limit);
-    while (true) {
-      waiting.replaceAll((server, seen) -> readStatus(server));
-      waiting.values().removeIf(SERVES::equals);
-      if (waiting.isEmpty() || hasFailed.getAsBoolean() || !running.sleep(Duration.ofMillis(10))) {
-        return waiting;
-      }
-    }
+  Map<ServerPlan, String> await(Deadline deadline, BooleanSupplier hasFailed) {
+    deadline.until(
+        Duration.ofMillis(10),
+        () -> {
+          waiting.replaceAll((server, seen) -> readStatus(server, deadline));
+          waiting.values().removeIf(SERVES::equals);
+          return waiting.isEmpty() || hasFailed.getAsBoolean();
+        });
+    return waiting;
   }
 
-  private static String readStatus(ServerPlan server) {
+  private static String readStatus(ServerPlan server, Deadline deadline) {
+    // The last attempt needs time too, or it would report a timeout instead of the state.
+    Duration limit = Collections.max(List.of(ANSWER, deadline.attemptLimit(ANSWER)));
     try {
-      ServerStatus status = FourLetterWord.status(server.client(), ANSWER);
+      ServerStatus status = FourLetterWord.status(server.client(), limit);
       return status.serves()
           ? SERVES
           : "listens, but is not part of a quorum: it returns '" + status.answer().strip() + "'";

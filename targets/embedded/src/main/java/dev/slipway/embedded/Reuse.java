@@ -1,8 +1,8 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
-import dev.slipway.embedded.internal.process.ProcessDeadline;
 import dev.slipway.embedded.internal.process.ReusedClusterClient;
 import dev.slipway.embedded.internal.reuse.ReusedClusterInfo;
 import dev.slipway.embedded.internal.reuse.ReusedClusterRegistry;
@@ -66,7 +66,7 @@ public final class Reuse {
   private static String line(ReusedClusterClient client) {
     Optional<List<String>> response;
     try {
-      response = client.report(ProcessDeadline.of("report", LIMIT));
+      response = client.report(Deadline.adaptive(LIMIT));
     } catch (NotReadyException e) {
       return "a cluster that does not respond: " + e.getMessage();
     }

@@ -1,13 +1,14 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerVersions;
 import dev.slipway.embedded.internal.process.NodeDescriptor;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
-import dev.slipway.embedded.internal.process.ProcessDeadline;
 import dev.slipway.embedded.internal.process.ReusedClusterClient;
 import dev.slipway.embedded.internal.reuse.ReusedClusterInfo;
 import dev.slipway.embedded.internal.reuse.ReusedClusterRegistry;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -70,40 +72,39 @@ final class ReusedClusterLauncher {
   }
 
   EmbeddedDeployment run() {
-    ProcessDeadline limit = limit();
-    while (true) {
-      ProcessDeadline left = limit;
-      Optional<EmbeddedDeployment> found = phases.timed("find cluster", () -> found(left));
-      if (found.isPresent()) {
-        return found.get();
-      }
-      Optional<ReusedClusterRegistry.Turn> turn = place.turn();
-      if (turn.isEmpty()) {
-        limit.pause(CHECK_INTERVAL);
-      } else {
-        try (ReusedClusterRegistry.Turn lock = turn.get()) {
-          LOG.debug("Launching {} as a reused cluster, with {}", spec.name(), lock);
-          // Another launcher may have held the lock, and launched the cluster, since the last
-          // check.
-          Optional<EmbeddedDeployment> own = found(limit).or(this::launched);
-          if (own.isPresent()) {
-            return own.get();
-          }
-          limit = limit();
-        }
-      }
+    Deadline limit = options.limit().start();
+    return limit
+        .poll(CHECK_INTERVAL, () -> foundOrLaunched(limit), Optional::isPresent)
+        .orElseThrow(
+            () -> {
+              requireNotInterrupted();
+              return new NotReadyException("start: not done within " + limit, List.of());
+            });
+  }
+
+  private Optional<EmbeddedDeployment> foundOrLaunched(Deadline limit) {
+    Optional<EmbeddedDeployment> found = phases.timed("find cluster", () -> found(limit));
+    Optional<ReusedClusterRegistry.Turn> turn = found.isEmpty() ? place.turn() : Optional.empty();
+    if (turn.isEmpty()) {
+      return found;
+    }
+    try (ReusedClusterRegistry.Turn lock = turn.get()) {
+      LOG.debug("Launching {} as a reused cluster, with {}", spec.name(), lock);
+      // Another launcher may have held the lock, and launched the cluster, since the last check.
+      Optional<EmbeddedDeployment> own = found(limit).or(this::launched);
+      limit.restart();
+      return own;
     }
   }
 
-  /**
-   * Returns a new deadline. A launch gets its own, since the wait for another launcher takes time.
-   */
-  private ProcessDeadline limit() {
-    return ProcessDeadline.of("start", options.limit());
+  private static void requireNotInterrupted() {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new NotReadyException("start: interrupted", List.of());
+    }
   }
 
   /** Returns the deployment of the running cluster; empty if there is none, or it is not intact. */
-  private Optional<EmbeddedDeployment> found(ProcessDeadline limit) {
+  private Optional<EmbeddedDeployment> found(Deadline limit) {
     NodeFailureLog failures = new NodeFailureLog();
     Optional<ReusedClusterClient> come =
         ReusedClusterClient.to(place.socket(), spec.name(), failures);
@@ -153,13 +154,14 @@ final class ReusedClusterLauncher {
    */
   private Optional<EmbeddedDeployment> launched() {
     // An interrupted thread can't connect to a running cluster, and must not launch a second one.
-    limit().check();
+    requireNotInterrupted();
     place
         .clear()
         .ifPresent(
             end ->
                 LOG.info("Launching {} again. The previous cluster ended: {}", spec.name(), end));
     LaunchResult own = new ClusterLauncher(spec, options).run();
-    return new ClusterDetacher(place, options.reuse().orElseThrow(), limit()).of(own);
+    return new ClusterDetacher(place, options.reuse().orElseThrow(), options.limit().start())
+        .of(own);
   }
 }

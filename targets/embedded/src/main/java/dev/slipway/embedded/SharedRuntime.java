@@ -1,7 +1,7 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
-import dev.slipway.embedded.internal.process.ProcessDeadline;
 import dev.slipway.embedded.internal.process.ReusedClusterClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,7 @@ record SharedRuntime(Path folder, ReusedClusterClient client) implements Cluster
 
   @Override
   public void claim() {
-    client.claim(ProcessDeadline.of("keep", CLAIM_LIMIT));
+    client.claim(Deadline.adaptive(CLAIM_LIMIT));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.slipway.embedded;
 
-import java.time.Duration;
+import dev.slipway.core.internal.time.Stopwatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -11,9 +11,9 @@ final class StartupTimings {
   private final List<EmbeddedDeployment.Phase> phases = new ArrayList<>();
 
   <T> T timed(String name, Supplier<T> work) {
-    long begin = System.nanoTime();
+    Stopwatch begin = Stopwatch.start();
     T result = work.get();
-    phases.add(new EmbeddedDeployment.Phase(name, Duration.ofNanos(System.nanoTime() - begin)));
+    phases.add(new EmbeddedDeployment.Phase(name, begin.elapsed()));
     return result;
   }
 

@@ -2,6 +2,7 @@ package dev.slipway.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ServerPlan;
@@ -26,7 +27,8 @@ class QuorumAwaiterTest {
       ServerPlan server = server(notListening.getLocalPort());
 
       Map<ServerPlan, String> unresponsive =
-          new QuorumAwaiter(List.of(server)).await(Duration.ofMillis(100), () -> false);
+          new QuorumAwaiter(List.of(server))
+              .await(Deadline.exact(Duration.ofMillis(100)), () -> false);
 
       assertThat(unresponsive).containsOnlyKeys(server);
       assertThat(unresponsive.get(server))

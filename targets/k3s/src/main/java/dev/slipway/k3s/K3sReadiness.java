@@ -1,7 +1,9 @@
 package dev.slipway.k3s;
 
+import dev.slipway.core.internal.time.Deadline;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -26,12 +28,13 @@ final class K3sReadiness {
     CompletableFuture<List<Node>> nodes =
         client.nodes().informOnCondition(there -> there.stream().anyMatch(K3sReadiness::isReady));
     try {
-      nodes.get(SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("the wait for its node was interrupted", e);
+      Deadline.adaptive(Duration.ofSeconds(SECONDS)).await(nodes);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("its node is not ready within " + SECONDS + " s", e);
+      throw new IllegalStateException(
+          Thread.currentThread().isInterrupted()
+              ? "the wait for its node was interrupted"
+              : "its node is not ready within " + SECONDS + " s",
+          e);
     } finally {
       nodes.cancel(true);
     }

@@ -53,7 +53,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster that runs on Kubernetes. Closing it leaves the cluster as it is. */
 public final class KubernetesDeployment implements Deployment {
-  private static final Duration VERIFY_LIMIT = Duration.ofSeconds(30);
 
   private final TargetContext target;
   private final KubernetesAccess access;
@@ -344,14 +343,17 @@ public final class KubernetesDeployment implements Deployment {
   @Override
   @CheckReturnValue
   public VerificationReport verify() {
-    return verify(VERIFY_LIMIT);
+    return completed(target.verifier().verify(plan(), access));
   }
 
   @Override
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
     Duration most = TimeLimit.positive("verification limit", limit);
-    VerificationReport probed = target.verifier().verify(plan(), access, most);
+    return completed(target.verifier().verify(plan(), access, most));
+  }
+
+  private VerificationReport completed(VerificationReport probed) {
     VerificationReport report =
         SecurityPlan.of(plan())
             .map(security -> new CredentialVerification(target.client(), security).addTo(probed))

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes;
 
 import dev.slipway.core.facts.PortRange;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.CheckReturnValue;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * docs/kubernetes-role.yaml} is the whole Role.
  */
 public final class KubernetesTarget implements Target<KubernetesDeployment> {
-  private static final Duration READY_LIMIT = Duration.ofMinutes(5);
+  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(5));
 
   private static final Pattern DOMAIN =
       Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");

@@ -1,6 +1,6 @@
 package dev.slipway.strimzi;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.pods.Informers;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -103,7 +103,7 @@ final class ClusterWatch implements AutoCloseable {
 
   /** Waits until a condition holds, and returns whether it does. */
   boolean await(Duration limit, BooleanSupplier condition) {
-    TimeLimit time = TimeLimit.in(limit);
+    Deadline time = Deadline.exact(limit);
     try {
       while (!condition.getAsBoolean()) {
         if (time.passed()) {

@@ -1,7 +1,7 @@
 package dev.slipway.strimzi;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -37,7 +37,7 @@ final class OperatorWait {
 
   private Completion last = Completion.DONE;
 
-  private record PodProblem(String reason, TimeLimit patience) {}
+  private record PodProblem(String reason, Deadline patience) {}
 
   /**
    * Creates a wait.
@@ -64,8 +64,9 @@ final class OperatorWait {
     Kind[] kinds = applied.stream().map(Resource::kind).distinct().toArray(Kind[]::new);
     try (ClusterWatch watch = ClusterWatch.open(client, kinds)) {
       // The status of such a resource may be that of the attempt before.
-      TimeLimit retry =
-          TimeLimit.in(applied.stream().anyMatch(Completion::isRefused) ? PATIENCE : Duration.ZERO);
+      Deadline retry =
+          Deadline.exact(
+              applied.stream().anyMatch(Completion::isRefused) ? PATIENCE : Duration.ZERO);
       if (!watch.await(tracker.left(), () -> isDone(watch, applied, retry))) {
         throw new NotReadyException(
             client.names().context()
@@ -79,7 +80,7 @@ final class OperatorWait {
     }
   }
 
-  private boolean isDone(ClusterWatch watch, List<Resource> applied, TimeLimit retry) {
+  private boolean isDone(ClusterWatch watch, List<Resource> applied, Deadline retry) {
     Map<String, Pod> pods = watch.pods();
     Completion now =
         Completion.of(
@@ -139,7 +140,7 @@ final class OperatorWait {
       tracker.report("pods", pod.getMetadata().getName() + ": " + reason.get());
     }
     if (isNew || isOld) {
-      problems.put(uid, new PodProblem(reason.get(), TimeLimit.in(PATIENCE)));
+      problems.put(uid, new PodProblem(reason.get(), Deadline.exact(PATIENCE)));
     }
     return !replacedPods.contains(uid)
         && (isNew || isOld)

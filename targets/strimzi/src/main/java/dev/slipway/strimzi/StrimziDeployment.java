@@ -2,6 +2,7 @@ package dev.slipway.strimzi;
 
 import dev.slipway.core.backup.BackupProvider;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
  * operator restarts nodes and renews certificates, so {@link #nodes()} is empty.
  */
 public final class StrimziDeployment implements Deployment {
-  private static final Duration VERIFY_LIMIT = Duration.ofSeconds(30);
+  private static final Timeout VERIFY_LIMIT = Timeout.adaptive(Duration.ofSeconds(30));
 
   private final TargetContext target;
   private final ClusterPlan plan;
@@ -196,8 +197,11 @@ public final class StrimziDeployment implements Deployment {
   @Override
   @CheckReturnValue
   public VerificationReport verify(Duration limit) {
-    VerificationReport report =
-        new Verification(target, plan, access).run(TimeLimit.positive("verification limit", limit));
+    return verify(Timeout.exact(TimeLimit.positive("verification limit", limit)));
+  }
+
+  private VerificationReport verify(Timeout limit) {
+    VerificationReport report = new Verification(target, plan, access).run(limit);
     lastVerification = Optional.of(report);
     return report;
   }

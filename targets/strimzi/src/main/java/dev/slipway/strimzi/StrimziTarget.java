@@ -1,5 +1,6 @@
 package dev.slipway.strimzi;
 
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://strimzi.io/documentation/">Strimzi: documentation</a>
  */
 public final class StrimziTarget implements Target<StrimziDeployment> {
-  private static final Duration READY_LIMIT = Duration.ofMinutes(20);
+  private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(20));
 
   private final TargetOptions options;
 
@@ -122,7 +123,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
   @CheckReturnValue
   public Manifests manifests(ClusterSpec spec) {
     return StrimziResources.manifests(
-        spec, ResourceClient.of(options.client(), Names.of(spec)).api());
+        spec, ResourceClient.of(TargetContext.of(options).client(), Names.of(spec)).api());
   }
 
   /**
@@ -132,7 +133,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
    */
   public StrimziDeployment attach(String name, String namespace) {
     TargetContext target = TargetContext.of(options);
-    ResourceClient client = ResourceClient.of(options.client(), new Names(name, namespace));
+    ResourceClient client = ResourceClient.of(target.client(), new Names(name, namespace));
     ClusterSpec spec =
         StoredSpec.read(client, target.providers().json())
             .orElseThrow(
@@ -167,7 +168,8 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
    */
   @CheckReturnValue
   public StrimziDescription read(String name, String namespace) {
-    ResourceClient client = ResourceClient.of(options.client(), new Names(name, namespace));
+    ResourceClient client =
+        ResourceClient.of(TargetContext.of(options).client(), new Names(name, namespace));
     Resource kafka =
         client
             .get(Kind.KAFKA, name)

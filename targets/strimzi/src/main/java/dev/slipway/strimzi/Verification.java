@@ -1,10 +1,12 @@
 package dev.slipway.strimzi;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -25,24 +27,23 @@ record Verification(TargetContext target, ClusterPlan plan, StrimziAccess access
   private static final Duration RESPONSE = Duration.ofSeconds(5);
   private static final Duration RETRY = Duration.ofMillis(200);
 
-  VerificationReport run(Duration limit) {
-    TimeLimit time = TimeLimit.in(limit);
+  VerificationReport run(Timeout limit) {
+    Deadline time = limit.start();
+    ClusterPlan brokers = Plans.withoutQuorum(plan);
     VerificationReport ofBrokers =
-        target.verifier().verify(Plans.withoutQuorum(plan), access, limit);
+        limit.adapts()
+            ? target.verifier().verify(brokers, access)
+            : target.verifier().verify(brokers, access, limit.duration());
     List<ProbeResult> results = new ArrayList<>(ofBrokers.results());
     results.add(operator());
     if (!plan.voters().isEmpty()) {
-      ProbeResult quorum = quorum();
-      while (!quorum.passed() && time.sleep(RETRY)) {
-        quorum = quorum();
-      }
-      results.add(quorum);
+      results.add(time.poll(RETRY, this::quorum, ProbeResult::passed));
     }
     return new VerificationReport(plan.name(), results, ofBrokers.notes(), time.elapsed());
   }
 
   private ProbeResult operator() {
-    TimeLimit time = TimeLimit.in(RESPONSE);
+    Stopwatch time = Stopwatch.start();
     ResourceClient client = ResourceClient.of(target.client(), Names.of(plan.spec()));
     Set<String> ready =
         client.pods().stream()
@@ -77,7 +78,7 @@ record Verification(TargetContext target, ClusterPlan plan, StrimziAccess access
    * controller.
    */
   private ProbeResult quorum() {
-    TimeLimit time = TimeLimit.in(RESPONSE);
+    Stopwatch time = Stopwatch.start();
     Access.Door brokers = access.endpoint(plan.interBrokerListener());
     ControllerLook quorum =
         ControllerLook.at(

@@ -7,6 +7,7 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -189,7 +190,8 @@ class OperatorTest {
       assertThat(attached.page().isClosed()).isFalse();
       assertThat(
               new StatusReader(
-                      TargetContext.of(TargetOptions.of(client, Duration.ofMinutes(1))),
+                      TargetContext.of(
+                          TargetOptions.of(client, Timeout.exact(Duration.ofMinutes(1)))),
                       attached.plan())
                   .read(Optional.empty())
                   .nodes())

@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.TimeLimit;
@@ -43,7 +44,7 @@ record AdvertisedAddressProbe(ExistingClients clients) {
       Pattern.compile("Unexpected broker id, expected (\\d+)");
 
   VerificationReport run() {
-    TimeLimit time = TimeLimit.in(clients.limit());
+    Deadline time = Deadline.exact(clients.limit());
     List<ProbeResult> results = new ArrayList<>();
     Set<String> notes = new ConcurrentSkipListSet<>();
     String servers = clients.setting(ExistingClients.BOOTSTRAP, "");
@@ -83,7 +84,7 @@ record AdvertisedAddressProbe(ExistingClients clients) {
   }
 
   private ProbeResult check(Node broker, Cluster cluster, Set<String> notes) {
-    TimeLimit time = TimeLimit.in(clients.limit());
+    Deadline time = Deadline.exact(clients.limit());
     String subject = "broker " + broker.id();
     String address = new Endpoint(broker.host(), broker.port()).toString();
     String expected = subject + " at " + address;
@@ -160,16 +161,22 @@ record AdvertisedAddressProbe(ExistingClients clients) {
     DescribeClusterResult described =
         admin.describeCluster(
             new DescribeClusterOptions().timeoutMs(TimeLimit.millis(clients.limit().dividedBy(2))));
-    TimeLimit limit = TimeLimit.in(clients.limit());
     try {
       Object metadata = field(admin, "metadataManager");
-      do {
-        if (field(metadata, "cluster") instanceof Cluster cluster
-            && !cluster.isBootstrapConfigured()
-            && !cluster.nodes().isEmpty()) {
-          return cluster;
-        }
-      } while (!described.nodes().isDone() && limit.sleep(CHECK_INTERVAL));
+      Optional<Cluster> known =
+          Deadline.exact(clients.limit())
+              .poll(
+                  CHECK_INTERVAL,
+                  () ->
+                      field(metadata, "cluster") instanceof Cluster cluster
+                              && !cluster.isBootstrapConfigured()
+                              && !cluster.nodes().isEmpty()
+                          ? Optional.of(cluster)
+                          : Optional.<Cluster>empty(),
+                  cluster -> cluster.isPresent() || described.nodes().isDone());
+      if (known.isPresent()) {
+        return known.get();
+      }
     } catch (ReflectiveOperationException | InaccessibleObjectException otherClient) {
       // The response has the same addresses, if one of them can be reached.
     }

@@ -1,7 +1,7 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.verify.PartitionLeaders;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ record RecordCopier(ExistingClients source, ExistingClients target, int most) {
     starts.forEach(consumer::seek);
     AtomicReference<@Nullable Exception> refusal = new AtomicReference<>();
     long copied = 0;
-    TimeLimit limit = TimeLimit.in(source.limit());
+    Deadline limit = Deadline.exact(source.limit());
     while (refusal.get() == null
         && ends.entrySet().stream()
             .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
@@ -96,7 +96,7 @@ record RecordCopier(ExistingClients source, ExistingClients target, int most) {
                       record.headers()),
                   (written, failure) -> refusal.compareAndSet(null, failure));
           copied++;
-          limit = TimeLimit.in(source.limit());
+          limit = Deadline.exact(source.limit());
         }
       }
     }

@@ -1,6 +1,6 @@
 package dev.slipway.node;
 
-import dev.slipway.node.internal.time.Deadline;
+import dev.slipway.core.internal.time.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -60,7 +60,10 @@ final class KafkaBroker implements HostedServer {
    */
   private void awaitFirstMetadata(int own) throws InterruptedException {
     MetadataWait.BrokerMetadata metadata = clusterMetadata().orElseThrow();
-    Deadline.in(FIRST_METADATA_LIMIT).await(CHECK_INTERVAL, () -> metadata.ofBroker(own));
+    if (!Deadline.adaptive(FIRST_METADATA_LIMIT).until(CHECK_INTERVAL, () -> metadata.ofBroker(own))
+        && Thread.interrupted()) {
+      throw new InterruptedException("stopped while it waited for metadata");
+    }
   }
 
   /**
@@ -69,23 +72,21 @@ final class KafkaBroker implements HostedServer {
    * the new session expires meanwhile, as on an overloaded machine. The attempts go on for much
    * longer than this takes with a working ZooKeeper.
    */
-  private KafkaServer startedUp(KafkaConfig parsed) throws Exception {
-    Deadline deadline = Deadline.in(Duration.ofMillis(10L * parsed.zkSessionTimeoutMs()));
-    while (true) {
-      KafkaServer broker =
-          new KafkaServer(parsed, Time.SYSTEM, Option.empty(), parsed.migrationEnabled());
-      server = broker;
-      try {
-        broker.startup();
-        return broker;
-      } catch (Exception e) {
-        if (!passes(e) || !deadline.sleep(RETRY_INTERVAL)) {
-          throw e;
-        }
-        LOG.info(
-            "Broker {} could not start yet, trying again: {}", parsed.brokerId(), e.toString());
-      }
-    }
+  private KafkaServer startedUp(KafkaConfig parsed) {
+    return Deadline.adaptive(Duration.ofMillis(10L * parsed.zkSessionTimeoutMs()))
+        .retry(
+            RETRY_INTERVAL,
+            () -> {
+              KafkaServer broker =
+                  new KafkaServer(parsed, Time.SYSTEM, Option.empty(), parsed.migrationEnabled());
+              server = broker;
+              broker.startup();
+              return broker;
+            },
+            e -> {
+              LOG.info("Broker {} could not start yet: {}", parsed.brokerId(), e.toString());
+              return passes(e);
+            });
   }
 
   /** Checks whether another attempt may succeed after this failure. */

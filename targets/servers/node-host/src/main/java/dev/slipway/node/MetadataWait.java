@@ -1,6 +1,6 @@
 package dev.slipway.node;
 
-import dev.slipway.node.internal.time.Deadline;
+import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -30,9 +30,8 @@ final class MetadataWait {
    *
    * @param brokers the ids of the brokers
    */
-  void await(List<Integer> brokers, List<String> topics, Duration timeout)
-      throws InterruptedException, TimeoutException {
-    if (!Deadline.in(timeout).await(CHECK_INTERVAL, () -> knows(brokers, topics))) {
+  void await(List<Integer> brokers, List<String> topics, Duration timeout) throws TimeoutException {
+    if (!Deadline.exact(timeout).until(CHECK_INTERVAL, () -> knows(brokers, topics))) {
       throw new TimeoutException(
           "does not have the metadata of the brokers %s and the topics %s within %s"
               .formatted(brokers, topics, timeout));

@@ -1,6 +1,6 @@
 package dev.slipway.node;
 
-import dev.slipway.node.internal.time.Deadline;
+import dev.slipway.core.internal.time.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -41,7 +41,9 @@ final class QuorumWait {
    * Waits until a server serves requests and no other is still starting, for at most five seconds.
    */
   void await() throws InterruptedException {
-    Deadline.in(LIMIT).await(CHECK_INTERVAL, this::isServing);
+    if (!Deadline.exact(LIMIT).until(CHECK_INTERVAL, this::isServing) && Thread.interrupted()) {
+      throw new InterruptedException("stopped while it waited for ZooKeeper");
+    }
   }
 
   private boolean isServing() {

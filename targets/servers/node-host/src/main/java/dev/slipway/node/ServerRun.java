@@ -1,5 +1,6 @@
 package dev.slipway.node;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.node.internal.line.FailureBroadcaster;
 import dev.slipway.node.internal.line.Reason;
 import java.nio.file.Path;
@@ -8,7 +9,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,7 @@ final class ServerRun {
   private void run() {
     try {
       if (previous != null) {
-        previous.ended.get(STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        Deadline.adaptive(STOP_LIMIT).await(previous.ended);
         previous = null;
       }
       server.run(() -> started.complete(null));
@@ -143,13 +143,17 @@ final class ServerRun {
    */
   void flushData() throws InterruptedException, TimeoutException {
     ending.set(true);
-    runAndInterrupt(server::flushData, System.nanoTime() + STOP_LIMIT.toNanos());
+    runAndInterrupt(server::flushData, Deadline.adaptive(STOP_LIMIT));
   }
 
-  private void runAndInterrupt(Act act, long limit) throws InterruptedException, TimeoutException {
+  private void runAndInterrupt(Act act, Deadline limit)
+      throws InterruptedException, TimeoutException {
     Thread stopper = new Thread(threads, () -> runAndLogError(act), id + "-stop");
     stopper.start();
-    stopper.join(GRACE.toMillis());
+    Deadline grace = Deadline.adaptive(GRACE);
+    while (stopper.isAlive() && !grace.passed()) {
+      stopper.join(grace.leftMillis());
+    }
     interruptUntilDead(stopper, limit);
   }
 
@@ -169,7 +173,7 @@ final class ServerRun {
     ending.set(true);
     boolean wasStarting =
         started.completeExceptionally(new Reason.Described("stopped while it was starting"));
-    long limit = System.nanoTime() + STOP_LIMIT.toNanos();
+    Deadline limit = Deadline.adaptive(STOP_LIMIT);
     if (wasStarting) {
       interruptUntilDead(runner, limit);
     }
@@ -200,13 +204,13 @@ final class ServerRun {
     return task;
   }
 
-  private void interruptUntilDead(Thread thread, long limit)
+  private void interruptUntilDead(Thread thread, Deadline limit)
       throws InterruptedException, TimeoutException {
     while (thread.isAlive()) {
-      if (System.nanoTime() > limit) {
+      if (limit.passed()) {
         throw new TimeoutException(
             "did not stop within %s; thread %s is at %s"
-                .formatted(STOP_LIMIT, thread.getName(), topOf(thread)));
+                .formatted(limit, thread.getName(), topOf(thread)));
       }
       thread.interrupt();
       thread.join(BETWEEN_INTERRUPTS.toMillis());

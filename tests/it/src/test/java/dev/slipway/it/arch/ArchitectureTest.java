@@ -70,6 +70,9 @@ class ArchitectureTest {
         Map.entry(Rules.GENERATED_CLASSES_ARE_NOT_PUBLIC, "ImmutableThing"),
         Map.entry(Rules.PACKAGES_ARE_NULL_MARKED, "fixture.unmarked has no package-info"),
         Map.entry(Rules.EXCEPTIONS_HAVE_MESSAGES, "IllegalStateException.<init>()"),
+        Map.entry(Rules.ONLY_DEADLINE_WAITS, "Thread.sleep("),
+        Map.entry(Rules.ONLY_DEADLINE_WAITS, "System.nanoTime("),
+        Map.entry(Rules.FIXED_DELAYS_ARE_LISTED, "PollsByItself"),
         Map.entry(Rules.NO_STATIC_STATE, "SEEN can change"));
   }
 

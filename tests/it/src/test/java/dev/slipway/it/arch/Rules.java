@@ -20,8 +20,10 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ExposureSpec;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +163,8 @@ final class Rules {
                 GENERATED_CLASSES_ARE_NOT_PUBLIC,
                 PACKAGES_ARE_NULL_MARKED,
                 EXCEPTIONS_HAVE_MESSAGES,
+                ONLY_DEADLINE_WAITS,
+                FIXED_DELAYS_ARE_LISTED,
                 NO_STATIC_STATE))
         .flatMap(rules -> rules)
         .toList();
@@ -439,6 +443,46 @@ final class Rules {
                           && !call.getOriginOwner().getName().contains(".Immutable")
                           && !call.getOriginOwner().isAssignableTo(Throwable.class)))
           .because("a message contains the value and the expectation");
+
+  static final ArchRule ONLY_DEADLINE_WAITS =
+      noClasses()
+          .that()
+          // The agent runs in a broker, and the demo shows only the public API.
+          .resideOutsideOfPackages(
+              BASE + "core.internal.time", BASE + "kubernetes.internal.agent", BASE + "quickstart")
+          .should()
+          .accessTargetWhere(
+              describe("sleeps or reads the time for a limit", access -> waits(access.getTarget())))
+          .because("Deadline has all polling and all retries, on a clock that tests can replace");
+
+  private static boolean waits(AccessTarget target) {
+    return Set.of(
+            "java.lang.System.nanoTime",
+            "java.lang.Thread.sleep",
+            "java.util.concurrent.TimeUnit.sleep",
+            "java.util.concurrent.locks.LockSupport.parkNanos",
+            "java.util.concurrent.locks.LockSupport.parkUntil",
+            BASE + "core.internal.time.Clock.nanos",
+            BASE + "core.internal.time.Clock.sleep",
+            BASE + "core.probe.TimeLimit.sleep")
+        .contains(target.getOwner().getName() + "." + target.getName());
+  }
+
+  static final ArchRule FIXED_DELAYS_ARE_LISTED =
+      noClasses()
+          .that(
+              not(within(
+                      BASE + "backup.TopicRestorer",
+                      BASE + "core.probe.TimeLimit",
+                      BASE + "core.security.GivenCertificate",
+                      BASE + "embedded.internal.process.IdleJvms",
+                      BASE + "junit5.change.Ledger",
+                      BASE + "kubernetes.internal.step.ListenerUpdater",
+                      BASE + "node.internal.reuse.ReuseServer"))
+                  .as("have no reason to let a fixed time pass"))
+          .should()
+          .callMethod(Deadline.class, "delay", Duration.class)
+          .because("a wait for a condition uses the polling of Deadline");
 
   static final ArchRule NO_STATIC_STATE =
       fields()

@@ -130,6 +130,9 @@ class VerifyFailuresTest {
           assertThat(registration.expected()).isEqualTo(kafka.bootstrapServers().split(",", -1)[1]);
           assertThat(registration.cause()).contains("it is down");
           assertThat(failure(report, "replication", "kafka").seen()).contains("__slipway_probe-0");
+          assertThat(failure(report, "round trip", "CLIENT of broker 1").toString())
+              .contains("depends on the failed probe 'registration'")
+              .hasLineCount(1);
           assertThatThrownBy(report::orThrow)
               .isInstanceOfSatisfying(
                   VerificationException.class, e -> assertThat(e.report()).isSameAs(report))
@@ -141,7 +144,6 @@ class VerifyFailuresTest {
           assertThat(json.path("probes"))
               .filteredOn(probe -> !probe.path("passed").booleanValue())
               .hasSameSizeAs(report.failures())
-              .allMatch(probe -> !probe.path("expected").textValue().isBlank())
               .allMatch(probe -> !probe.path("cause").textValue().isBlank());
         });
   }

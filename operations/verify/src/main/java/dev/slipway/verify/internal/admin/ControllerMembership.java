@@ -1,8 +1,8 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.VoterPlan;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,7 +40,7 @@ final class ControllerMembership {
   ControllerMembership(Admin admin, List<VoterPlan> wanted, Duration timeout) {
     this.admin = admin;
     this.wanted = wanted;
-    this.deadline = Deadline.in(timeout);
+    this.deadline = Deadline.exact(timeout);
   }
 
   /**
@@ -55,41 +55,50 @@ final class ControllerMembership {
     // A removed controller that joins automatically is added again at once, until its process ends.
     // So each is removed only once.
     Set<Uuid> left = new HashSet<>();
-    while (true) {
-      QuorumInfo quorum = KafkaAdmin.answer(admin.describeMetadataQuorum().quorumInfo());
-      Optional<ReplicaState> leaving =
-          quorum.voters().stream()
-              .filter(member -> mustBeRemoved(member, quorum))
-              .filter(member -> !left.contains(member.replicaDirectoryId()))
-              .min(
-                  Comparator.comparing(
-                          (ReplicaState member) -> member.replicaId() == quorum.leaderId())
-                      // Stopped controllers are removed first, because running ones are needed for
-                      // the majority in each step.
-                      .thenComparing(member -> member.lastFetchTimestamp().orElse(0)));
-      boolean leads = leaving.filter(it -> it.replicaId() == quorum.leaderId()).isPresent();
-      List<VoterPlan> missing =
-          wanted.stream().filter(voter -> of(quorum.voters(), voter).isEmpty()).toList();
-      if (leaving.isEmpty() && missing.isEmpty()) {
-        return done;
-      }
-      Optional<String> step;
-      if (leaving.isPresent() && (missing.isEmpty() || !leads)) {
-        step = leave(leaving.get());
-        if (step.isPresent()) {
-          left.add(leaving.get().replicaDirectoryId());
-        }
-      } else {
-        step = joinOneOf(missing, quorum);
-      }
-      step.ifPresent(done::add);
-      if (leads && missing.isEmpty() && step.isPresent()) {
-        return done;
-      }
-      if (!deadline.again()) {
-        throw new TimeoutException("timeout after " + done + "; not yet in the quorum: " + missing);
-      }
+    Optional<List<VoterPlan>> missing =
+        deadline.pollRequest(() -> changeOne(done, left), Optional::isEmpty);
+    if (missing.isPresent()) {
+      throw new TimeoutException(
+          "timeout after " + done + "; not yet in the quorum: " + missing.get());
     }
+    return done;
+  }
+
+  /**
+   * Adds or removes one voter, and adds that to the changes that are done.
+   *
+   * @return the voters that were missing; empty if no further change is needed
+   */
+  private Optional<List<VoterPlan>> changeOne(List<String> done, Set<Uuid> left)
+      throws ExecutionException, TimeoutException {
+    QuorumInfo quorum = KafkaAdmin.answer(admin.describeMetadataQuorum().quorumInfo());
+    Optional<ReplicaState> leaving =
+        quorum.voters().stream()
+            .filter(member -> mustBeRemoved(member, quorum))
+            .filter(member -> !left.contains(member.replicaDirectoryId()))
+            .min(
+                Comparator.comparing(
+                        (ReplicaState member) -> member.replicaId() == quorum.leaderId())
+                    // Stopped controllers are removed first, because running ones are needed for
+                    // the majority in each step.
+                    .thenComparing(member -> member.lastFetchTimestamp().orElse(0)));
+    boolean leads = leaving.filter(it -> it.replicaId() == quorum.leaderId()).isPresent();
+    List<VoterPlan> missing =
+        wanted.stream().filter(voter -> of(quorum.voters(), voter).isEmpty()).toList();
+    if (leaving.isEmpty() && missing.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> step;
+    if (leaving.isPresent() && (missing.isEmpty() || !leads)) {
+      step = leave(leaving.get());
+      if (step.isPresent()) {
+        left.add(leaving.get().replicaDirectoryId());
+      }
+    } else {
+      step = joinOneOf(missing, quorum);
+    }
+    step.ifPresent(done::add);
+    return leads && missing.isEmpty() && step.isPresent() ? Optional.empty() : Optional.of(missing);
   }
 
   /**
@@ -102,10 +111,8 @@ final class ControllerMembership {
       Set<RaftVoterEndpoint> endpoints = new HashSet<>();
       ports.forEach(
           (name, port) -> endpoints.add(new RaftVoterEndpoint(name, voter.door().host(), port)));
-      while (!hasOrRequests(voter, endpoints)) {
-        if (!deadline.again()) {
-          throw new TimeoutException("the quorum lacks " + endpoints);
-        }
+      if (!deadline.pollRequest(() -> hasOrRequests(voter, endpoints), has -> has)) {
+        throw new TimeoutException("the quorum lacks " + endpoints);
       }
     }
   }
@@ -198,7 +205,7 @@ final class ControllerMembership {
   private Optional<String> requested(KafkaFuture<Void> change, String done)
       throws ExecutionException, TimeoutException {
     try {
-      KafkaAdmin.wait(change, deadline.left());
+      deadline.await(change);
       return Optional.of(done);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RetriableException) {

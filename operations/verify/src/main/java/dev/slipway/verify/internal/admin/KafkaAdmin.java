@@ -1,6 +1,7 @@
 package dev.slipway.verify.internal.admin;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
@@ -8,13 +9,11 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.Backlog;
 import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.verify.internal.request.Batches;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +29,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -86,7 +84,7 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public void ensureTopics(List<TopicPlan> topics, Duration timeout) {
-    Deadline deadline = Deadline.in(timeout);
+    Deadline deadline = Deadline.exact(timeout);
     TopicCreation creation = new TopicCreation(admin, topics, deadline);
     creation.run();
     List<String> problems = new ArrayList<>(creation.refusals());
@@ -103,7 +101,7 @@ public final class KafkaAdmin implements ClusterAdmin {
   @Override
   public Map<String, String> topicDifferences(List<TopicPlan> topics) {
     try {
-      return new TopicChanges(admin, replicas, topics, Deadline.in(ANSWER)).differences();
+      return new TopicChanges(admin, replicas, topics, Deadline.adaptive(ANSWER)).differences();
     } catch (ExecutionException | TimeoutException e) {
       throw failure(e);
     }
@@ -117,11 +115,9 @@ public final class KafkaAdmin implements ClusterAdmin {
   @Override
   public void prepareProbes(List<Integer> brokers, Duration timeout) {
     try {
-      new ProbeTopic(admin, brokers).ensure(Deadline.in(timeout));
+      new ProbeTopic(admin, brokers).ensure(Deadline.exact(timeout));
     } catch (ExecutionException | TimeoutException leftToTheFirstVerification) {
       return;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -394,7 +390,7 @@ public final class KafkaAdmin implements ClusterAdmin {
   @Override
   public void ensureUsers(UserUpdate users, Duration timeout) {
     try {
-      new UserSynchronizer(admin, users).ensure(Deadline.in(timeout));
+      new UserSynchronizer(admin, users).ensure(Deadline.exact(timeout));
     } catch (ExecutionException | TimeoutException | IOException e) {
       throw failure(e);
     }
@@ -443,17 +439,12 @@ public final class KafkaAdmin implements ClusterAdmin {
   }
 
   public static <T> T answer(KafkaFuture<T> future) throws ExecutionException, TimeoutException {
-    return wait(future, ANSWER);
+    return Deadline.adaptive(ANSWER).await(future);
   }
 
   static <T> T wait(KafkaFuture<T> future, Duration limit)
       throws ExecutionException, TimeoutException {
-    try {
-      return future.get(TimeLimit.millis(limit), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TimeoutException("interrupted");
-    }
+    return Deadline.exact(limit).await(future);
   }
 
   @Override

@@ -2,10 +2,10 @@ package dev.slipway.verify.internal.admin;
 
 import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.verify.internal.request.Batches;
-import dev.slipway.verify.internal.request.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,24 +67,22 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
 
   @Override
   public List<PartitionReplicas> partitions() {
-    Deadline deadline = Deadline.in(TOPICS_SETTLE);
-    while (true) {
-      try {
-        List<PartitionReplicas> seen = check();
-        if (seen.stream().allMatch(this::isAsSent)) {
-          return seen;
-        }
-        if (!deadline.again()) {
-          // The difference is not a delay, so another client has reassigned partitions.
-          sent.clear();
-          return seen;
-        }
-      } catch (ExecutionException | TimeoutException e) {
-        // The topic was deleted between the two requests.
-        if (!(e.getCause() instanceof UnknownTopicOrPartitionException) || !deadline.again()) {
-          throw KafkaAdmin.failure(e);
-        }
+    Deadline deadline = Deadline.exact(TOPICS_SETTLE);
+    try {
+      List<PartitionReplicas> seen =
+          deadline.pollRequest(
+              // A topic can be deleted between the two requests of a check.
+              () ->
+                  deadline.retryRequest(
+                      this::check, UnknownTopicOrPartitionException.class::isInstance),
+              partitions -> partitions.stream().allMatch(this::isAsSent));
+      if (!seen.stream().allMatch(this::isAsSent)) {
+        // The difference is not a delay, so another client has reassigned partitions.
+        sent.clear();
       }
+      return seen;
+    } catch (ExecutionException | TimeoutException e) {
+      throw KafkaAdmin.failure(e);
     }
   }
 
@@ -189,30 +188,33 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
       Set<TopicPartition> awaited,
       Duration limit,
       IntConsumer left) {
-    Deadline deadline = Deadline.in(limit);
+    Deadline deadline = Deadline.exact(limit);
     Queue<PartitionReplicas> waiting = new ArrayDeque<>(partitions);
-    int reported = 0;
+    Set<TopicPartition> moving = new HashSet<>(awaited);
+    AtomicInteger reported = new AtomicInteger();
     try {
-      Set<TopicPartition> moving = new HashSet<>(awaited);
-      while (true) {
-        while (moving.size() < AT_ONCE && !waiting.isEmpty()) {
-          begin(waiting.remove()).ifPresent(moving::add);
-        }
-        int now = moving.size() + waiting.size();
-        if (now != reported) {
-          // The limit is that for the next partition, not for all.
-          deadline = Deadline.in(limit);
-          left.accept(now);
-          reported = now;
-        }
-        if (now == 0) {
-          break;
-        }
-        if (!deadline.again()) {
-          throw new IllegalStateException(now + " partitions are still being reassigned");
-        }
-        moving.retainAll(
-            answer(admin.listPartitionReassignments(Set.copyOf(moving)).reassignments()).keySet());
+      int unfinished =
+          deadline.pollRequest(
+              () -> {
+                if (reported.get() > 0) {
+                  moving.retainAll(
+                      answer(admin.listPartitionReassignments(Set.copyOf(moving)).reassignments())
+                          .keySet());
+                }
+                while (moving.size() < AT_ONCE && !waiting.isEmpty()) {
+                  begin(waiting.remove()).ifPresent(moving::add);
+                }
+                int now = moving.size() + waiting.size();
+                if (reported.getAndSet(now) != now) {
+                  // The limit is that for the next partition, not for all.
+                  deadline.restart();
+                  left.accept(now);
+                }
+                return now;
+              },
+              now -> now == 0);
+      if (unfinished > 0) {
+        throw new IllegalStateException(unfinished + " partitions are still being reassigned");
       }
       lead(partitions);
     } catch (ExecutionException | TimeoutException e) {

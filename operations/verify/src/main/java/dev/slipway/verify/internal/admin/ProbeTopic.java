@@ -1,7 +1,7 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.verify.internal.request.Deadline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -18,7 +17,6 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -54,23 +52,23 @@ public final class ProbeTopic {
    * @return the leader of each partition
    */
   public Map<Integer, Integer> ensure(Deadline deadline)
-      throws ExecutionException, InterruptedException, TimeoutException {
-    while (true) {
-      try {
-        complete(deadline);
-        return leaders(deadline);
-      } catch (ExecutionException e) {
-        // A broker may not be registered yet, or the controller may have lost its ZooKeeper
-        // session.
-        if (!deadline.again()) {
-          throw e;
-        }
-      }
+      throws ExecutionException, TimeoutException {
+    Map<Integer, Integer> leaders =
+        deadline.retryRequest(
+            () -> {
+              complete(deadline);
+              return leaders(deadline);
+            },
+            // A broker may not be registered yet, or the controller may have lost its ZooKeeper
+            // session.
+            cause -> true);
+    if (leaders.isEmpty()) {
+      throw new TimeoutException("no leader of its partitions is known");
     }
+    return leaders;
   }
 
-  private void complete(Deadline deadline)
-      throws ExecutionException, InterruptedException, TimeoutException {
+  private void complete(Deadline deadline) throws ExecutionException, TimeoutException {
     List<TopicPartitionInfo> there = partitions(deadline);
     if (there.isEmpty()) {
       create(deadline);
@@ -79,20 +77,17 @@ public final class ProbeTopic {
     if (there.size() < brokers) {
       // Kafka refuses an assignment with another number of replicas than the topic has, and the
       // partitions may have different numbers after brokers were added.
-      await(
+      deadline.await(
           admin
               .createPartitions(Map.of(ClusterPlan.PROBE_TOPIC, NewPartitions.increaseTo(brokers)))
-              .all(),
-          deadline);
-      do {
-        there = partitions(deadline);
-      } while (there.size() < brokers && deadline.again());
+              .all());
+      there = deadline.pollRequest(() -> partitions(deadline), now -> now.size() >= brokers);
     }
     restoreAssignment(there, deadline);
   }
 
   private List<TopicPartitionInfo> partitions(Deadline deadline)
-      throws ExecutionException, InterruptedException, TimeoutException {
+      throws ExecutionException, TimeoutException {
     try {
       return describe(deadline).partitions();
     } catch (ExecutionException e) {
@@ -108,7 +103,7 @@ public final class ProbeTopic {
    * can be on others or have too few replicas.
    */
   private void restoreAssignment(List<TopicPartitionInfo> there, Deadline deadline)
-      throws ExecutionException, InterruptedException, TimeoutException {
+      throws ExecutionException, TimeoutException {
     List<List<Integer>> homes = replicas();
     Map<TopicPartition, Optional<NewPartitionReassignment>> misplaced = new HashMap<>();
     for (TopicPartitionInfo partition : there) {
@@ -121,12 +116,11 @@ public final class ProbeTopic {
       }
     }
     if (!misplaced.isEmpty()) {
-      await(admin.alterPartitionReassignments(misplaced).all(), deadline);
+      deadline.await(admin.alterPartitionReassignments(misplaced).all());
     }
   }
 
-  private void create(Deadline deadline)
-      throws ExecutionException, InterruptedException, TimeoutException {
+  private void create(Deadline deadline) throws ExecutionException, TimeoutException {
     Map<Integer, List<Integer>> assignment = new HashMap<>();
     List<List<Integer>> replicas = replicas();
     for (int broker = 0; broker < brokers; broker++) {
@@ -136,7 +130,7 @@ public final class ProbeTopic {
         new NewTopic(ClusterPlan.PROBE_TOPIC, assignment)
             .configs(Map.of("retention.ms", "3600000", "cleanup.policy", "delete"));
     try {
-      await(admin.createTopics(Set.of(topic)).all(), deadline);
+      deadline.await(admin.createTopics(Set.of(topic)).all());
     } catch (ExecutionException e) {
       // Another verification can create the topic at the same time.
       if (!(e.getCause() instanceof TopicExistsException)) {
@@ -189,8 +183,6 @@ public final class ProbeTopic {
     } catch (ExecutionException | TimeoutException e) {
       // The broker may not have the topic yet. The next check requests it again.
       return leaders;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
     return leaders;
   }
@@ -206,29 +198,22 @@ public final class ProbeTopic {
     try {
       // With any other error, a preferred leader is not in sync yet, and the next check tries
       // again.
-      return await(admin.electLeaders(ElectionType.PREFERRED, misplaced).partitions(), deadline)
+      return deadline
+          .await(admin.electLeaders(ElectionType.PREFERRED, misplaced).partitions())
           .values()
           .stream()
           .flatMap(Optional::stream)
           .allMatch(ElectionNotNeededException.class::isInstance);
     } catch (ExecutionException | TimeoutException e) {
       return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
     }
   }
 
-  private TopicDescription describe(Deadline deadline)
-      throws ExecutionException, InterruptedException, TimeoutException {
-    return await(admin.describeTopics(Set.of(ClusterPlan.PROBE_TOPIC)).allTopicNames(), deadline)
+  private TopicDescription describe(Deadline deadline) throws ExecutionException, TimeoutException {
+    return deadline
+        .await(admin.describeTopics(Set.of(ClusterPlan.PROBE_TOPIC)).allTopicNames())
         .values()
         .iterator()
         .next();
-  }
-
-  private static <T> T await(KafkaFuture<T> future, Deadline deadline)
-      throws ExecutionException, InterruptedException, TimeoutException {
-    return future.get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -3,12 +3,12 @@ package dev.slipway.verify.internal.admin;
 import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.verify.internal.request.Batches;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.LeaderRequests;
 import java.util.ArrayList;
@@ -121,15 +121,8 @@ final class TopicChanges {
    */
   private Map<String, TopicDescription> describe(Collection<String> topics)
       throws ExecutionException, TimeoutException {
-    while (true) {
-      try {
-        return TopicReader.describe(admin, topics);
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RetriableException) || !deadline.again()) {
-          throw e;
-        }
-      }
-    }
+    return deadline.retryRequest(
+        () -> TopicReader.describe(admin, topics), RetriableException.class::isInstance);
   }
 
   private void refuseFewer(Collection<TopicDescription> there) {

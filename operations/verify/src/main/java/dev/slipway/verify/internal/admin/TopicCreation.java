@@ -1,8 +1,8 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.verify.internal.request.Batches;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.LeaderRequests;
 import java.util.LinkedHashMap;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -44,18 +43,20 @@ final class TopicCreation {
 
   void run() {
     skipExisting();
-    while (!missing.isEmpty()) {
-      for (List<TopicPlan> batch :
-          Batches.of(
-              topics.stream().filter(topic -> missing.contains(topic.name())).toList(),
-              topic -> 1 + topic.partitions() + topic.settings().size())) {
-        request(batch).forEach(this::complete);
-      }
-      if (!missing.isEmpty() && !deadline.again()) {
-        return;
-      }
+    if (deadline.check(this::requestMissing, none -> none)) {
+      awaitLeaders();
     }
-    awaitLeaders();
+  }
+
+  /** Requests the missing topics, and returns whether none is missing any more. */
+  private boolean requestMissing() {
+    for (List<TopicPlan> batch :
+        Batches.of(
+            topics.stream().filter(topic -> missing.contains(topic.name())).toList(),
+            topic -> 1 + topic.partitions() + topic.settings().size())) {
+      request(batch).forEach(this::complete);
+    }
+    return missing.isEmpty();
   }
 
   private void awaitLeaders() {
@@ -66,20 +67,17 @@ final class TopicCreation {
             .toList();
     try {
       for (List<TopicPlan> batch : Batches.of(created, TopicPlan::partitions)) {
-        LeaderRequests.send(
+        deadline.await(
+            LeaderRequests.send(
                 admin,
                 batch.stream()
                     .flatMap(topic -> LeaderRequests.partitions(topic.name(), topic.partitions())),
-                deadline.left())
-            .get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+                deadline.left()));
       }
     } catch (ExecutionException e) {
       refusals.put("leaders of new topics", KafkaErrors.seen(e));
     } catch (TimeoutException e) {
       refusals.put("leaders of new topics", "no response in time");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      refusals.put("leaders of new topics", "interrupted");
     }
   }
 
@@ -109,7 +107,7 @@ final class TopicCreation {
 
   private void complete(String topic, KafkaFuture<Void> answer) {
     try {
-      answer.get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+      deadline.await(answer);
       found(topic);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof TopicExistsException) {
@@ -123,16 +121,13 @@ final class TopicCreation {
         missing.remove(topic);
       }
     } catch (TimeoutException e) {
-      refusals.put(topic, "no response in time");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      refusals.put(topic, "interrupted");
+      refusals.putIfAbsent(topic, "no response in time");
     }
   }
 
   private void skipExisting() {
     try {
-      for (String topic : KafkaAdmin.wait(admin.listTopics().names(), deadline.left())) {
+      for (String topic : deadline.await(admin.listTopics().names())) {
         if (missing.remove(topic)) {
           there.add(topic);
         }

@@ -1,5 +1,6 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
@@ -13,7 +14,6 @@ import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.verify.internal.request.Batches;
-import dev.slipway.verify.internal.request.Deadline;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,6 +62,7 @@ import org.apache.kafka.common.resource.ResourceType;
 final class UserSynchronizer {
   private static final String USER = "User:";
   private static final Duration RESPONSE = Duration.ofSeconds(30);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
   private static final int ITERATIONS = 4096;
 
   /** The number of users whose passwords are tried at the same time. */
@@ -146,12 +147,13 @@ final class UserSynchronizer {
             .map(UserScramCredentialAlteration::user)
             .reduce((first, next) -> next);
     for (BrokerPlan broker : cluster.brokers()) {
-      while (!aclsOf(broker.id()).equals(acls)
-          || (last.isPresent() && !acceptsPassword(broker.id(), last.get()).orElse(true))) {
-        if (!deadline.again()) {
-          throw new TimeoutException(
-              "broker " + broker.id() + " doesn't apply the ACLs and passwords of the users");
-        }
+      if (!deadline.until(
+          CHECK_INTERVAL,
+          () ->
+              aclsOf(broker.id()).equals(acls)
+                  && (last.isEmpty() || acceptsPassword(broker.id(), last.get()).orElse(true)))) {
+        throw new TimeoutException(
+            "broker " + broker.id() + " doesn't apply the ACLs and passwords of the users");
       }
     }
   }

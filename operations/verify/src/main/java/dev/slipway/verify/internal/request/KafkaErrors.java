@@ -7,6 +7,14 @@ import org.apache.kafka.common.errors.RetriableException;
 
 /** Describes errors of Kafka clients and their common causes. */
 public final class KafkaErrors {
+  /** The cause of a timeout of a request that any broker can answer. */
+  public static final String NO_BROKER =
+      "no broker responded at its advertised address: it is down, or can't be reached from here";
+
+  /** The cause of a timeout of a request to one node. */
+  public static final String SILENT_BROKER =
+      "it does not respond at its address: it is down, hangs, or can't be reached from here";
+
   private KafkaErrors() {}
 
   public static String seen(Throwable failure) {
@@ -18,9 +26,7 @@ public final class KafkaErrors {
   public static String cause(Throwable failure) {
     String name = root(failure).getClass().getSimpleName();
     return switch (name) {
-      case "TimeoutException" ->
-          "no broker responded at its advertised address: it is down, or can't be reached from"
-              + " here";
+      case "TimeoutException" -> NO_BROKER;
       case "NotEnoughReplicasException", "NotEnoughReplicasAfterAppendException" ->
           "fewer replicas are in sync than min.insync.replicas: a broker is down or lags behind";
       case "NotLeaderOrFollowerException", "LeaderNotAvailableException" ->

@@ -1,5 +1,6 @@
 package dev.slipway.verify.internal.request;
 
+import dev.slipway.core.probe.TimeLimit;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,9 +30,7 @@ public final class LeaderRequests {
       Admin admin, Stream<TopicPartition> partitions, Duration limit) {
     return admin
         .describeProducers(
-            partitions.toList(),
-            new DescribeProducersOptions()
-                .timeoutMs((int) Math.min(Integer.MAX_VALUE, limit.toMillis())))
+            partitions.toList(), new DescribeProducersOptions().timeoutMs(TimeLimit.millis(limit)))
         .all();
   }
 

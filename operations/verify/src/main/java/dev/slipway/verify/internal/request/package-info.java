@@ -1,4 +1,4 @@
-/** Deadlines and errors of the requests that probes and administration send. */
+/** Batches and errors of the requests that probes and administration send. */
 @NullMarked
 package dev.slipway.verify.internal.request;
 

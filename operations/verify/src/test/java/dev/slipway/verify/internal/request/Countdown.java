@@ -1,20 +1,30 @@
 package dev.slipway.verify.internal.request;
 
+import dev.slipway.core.internal.time.Clock;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
 import java.time.Duration;
 
-/** A simulated time limit that only the test and the pauses of the tested code reduce. */
-public final class Countdown {
-  private Duration left;
+/** A clock that only the pauses of the tested code advance. */
+public final class Countdown implements Clock {
+  private long nanos;
 
-  public Countdown(Duration left) {
-    this.left = left;
+  public static Deadline of(Duration limit) {
+    return Timeout.exact(limit).start(new Countdown());
   }
 
-  public Deadline deadline() {
-    return new Deadline(() -> left, nanos -> pass(Duration.ofNanos(nanos)));
+  @Override
+  public long nanos() {
+    return nanos;
   }
 
-  void pass(Duration time) {
-    left = left.compareTo(time) < 0 ? Duration.ZERO : left.minus(time);
+  @Override
+  public void sleep(long time) {
+    nanos += time;
+  }
+
+  @Override
+  public double slowdown() {
+    return 1;
   }
 }

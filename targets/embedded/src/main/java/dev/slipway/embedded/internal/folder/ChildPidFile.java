@@ -1,6 +1,6 @@
 package dev.slipway.embedded.internal.folder;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -83,14 +83,9 @@ final class ChildPidFile {
    * zombies, which may stay for ever.
    */
   private static void awaitEnd(ProcessIdentity child) {
-    TimeLimit limit = TimeLimit.in(DEATH_LIMIT);
-    while (running(child).isPresent()) {
-      if (!limit.sleep(Duration.ofMillis(5))) {
-        if (limit.passed()) {
-          LOG.warn("Process {} was killed but is still running", child.pid());
-        }
-        return;
-      }
+    Deadline limit = Deadline.adaptive(DEATH_LIMIT);
+    if (!limit.until(Duration.ofMillis(5), () -> running(child).isEmpty()) && limit.passed()) {
+      LOG.warn("Process {} was killed but is still running", child.pid());
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.slipway.embedded.internal.network;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.TimeLimit;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -85,17 +86,21 @@ final class ProxyConnection {
       length = server.getInputStream().read(buffer);
       responses.put(
           new Block(
-              ByteBuffer.wrap(Arrays.copyOf(buffer, Math.max(0, length))), System.nanoTime()));
+              ByteBuffer.wrap(Arrays.copyOf(buffer, Math.max(0, length))), Stopwatch.start()));
     } while (length >= 0);
   }
 
   private void writeResponses() throws IOException, InterruptedException {
     for (Block block = responses.take(); block.bytes().hasRemaining(); block = responses.take()) {
+      Stopwatch age = block.age();
       // The fault is read again, since its end releases what it has delayed.
-      while (System.nanoTime() - block.arrival()
-          < TimeUnit.NANOSECONDS.convert(fault.get().delay())) {
-        Thread.sleep(
-            Math.min(CHECK_INTERVAL.toMillis(), 1 + TimeLimit.millis(fault.get().delay()) / 10));
+      if (!Deadline.never()
+          .until(
+              Duration.ofMillis(
+                  Math.min(
+                      CHECK_INTERVAL.toMillis(), 1 + TimeLimit.millis(fault.get().delay()) / 10)),
+              () -> age.elapsed().compareTo(fault.get().delay()) >= 0)) {
+        break;
       }
       if (fault.get().drops()) {
         dropped = true;
@@ -128,8 +133,8 @@ final class ProxyConnection {
     }
   }
 
-  /** Bytes of the broker, with the time of their arrival. An empty block is the end. */
-  private record Block(ByteBuffer bytes, long arrival) {}
+  /** Bytes of the broker, with the time since their arrival. An empty block is the end. */
+  private record Block(ByteBuffer bytes, Stopwatch age) {}
 
   private interface Copy {
     void run() throws IOException, InterruptedException;

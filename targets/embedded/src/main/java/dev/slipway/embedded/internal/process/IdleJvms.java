@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,9 +71,7 @@ final class IdleJvms {
   }
 
   private static void expire(WarmJvm jvm) {
-    try {
-      Thread.sleep(LONGEST_WAIT.toMillis());
-    } catch (InterruptedException taken) {
+    if (!Deadline.delay(LONGEST_WAIT)) {
       return;
     }
     synchronized (IdleJvms.class) {

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -65,12 +65,9 @@ public final class ReusedClusterClient implements AutoCloseable {
    */
   public boolean isResponsive() {
     try {
-      process.greeting().get(GREETING_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      Deadline.adaptive(GREETING_LIMIT).await(process.greeting());
       return true;
     } catch (TimeoutException | ExecutionException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
       return false;
     }
   }
@@ -81,7 +78,7 @@ public final class ReusedClusterClient implements AutoCloseable {
    * @return the description of the cluster; empty if it has ended instead
    * @throws NotReadyException if another user has left a node stopped, or there is no time left
    */
-  public Optional<List<String>> enter(ProcessDeadline limit) {
+  public Optional<List<String>> enter(Deadline limit) {
     Optional<List<String>> known = answer(process.query("enter"), limit);
     isIn = known.isPresent();
     return known;
@@ -92,19 +89,18 @@ public final class ReusedClusterClient implements AutoCloseable {
    *
    * @throws NotReadyException if another JVM is using it
    */
-  public void claim(ProcessDeadline limit) {
+  public void claim(Deadline limit) {
     answer(process.query("claim"), limit);
   }
 
   /** Returns the number of JVMs that use the cluster, its memory in bytes, and its description. */
-  public Optional<List<String>> report(ProcessDeadline limit) {
+  public Optional<List<String>> report(Deadline limit) {
     return answer(process.query("report"), limit);
   }
 
-  private Optional<List<String>> answer(
-      CompletableFuture<List<String>> response, ProcessDeadline limit) {
+  private Optional<List<String>> answer(CompletableFuture<List<String>> response, Deadline limit) {
     try {
-      limit.join(response.thenApply(done -> null));
+      ChildResponse.await("request to a reused cluster", response, limit);
       return Optional.of(response.join());
     } catch (NotReadyException e) {
       if (process.isAlive()) {
@@ -144,7 +140,7 @@ public final class ReusedClusterClient implements AutoCloseable {
   public void close() {
     if (isIn) {
       try {
-        answer(process.query("leave"), ProcessDeadline.of("leave", LEAVE_LIMIT));
+        answer(process.query("leave"), Deadline.adaptive(LEAVE_LIMIT));
       } catch (NotReadyException e) {
         // The end of the connection has the same effect.
       }

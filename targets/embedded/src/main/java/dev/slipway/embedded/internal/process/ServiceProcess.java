@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
@@ -80,7 +81,7 @@ public final class ServiceProcess implements AutoCloseable {
    * @throws NotReadyException if the server ends, or doesn't respond in time
    */
   public void run(List<String> command, String healthPath, Duration time) {
-    TimeLimit limit = TimeLimit.in(time);
+    Deadline limit = Deadline.adaptive(time);
     try {
       process
           .getOutputStream()
@@ -94,17 +95,16 @@ public final class ServiceProcess implements AutoCloseable {
     } catch (IOException e) {
       throw failure("has ended");
     }
-    while (!responds(healthPath, limit)) {
-      if (!process.isAlive()) {
-        throw failure("has ended with exit code " + process.exitValue());
-      }
-      if (!limit.sleep(INTERVAL)) {
-        throw failure("does not respond within " + time.toSeconds() + " s");
-      }
+    boolean inTime = limit.until(INTERVAL, () -> !process.isAlive() || responds(healthPath, limit));
+    if (!process.isAlive()) {
+      throw failure("has ended with exit code " + process.exitValue());
+    }
+    if (!inTime) {
+      throw failure("does not respond within " + time.toSeconds() + " s" + limit.extension());
     }
   }
 
-  private boolean responds(String path, TimeLimit limit) {
+  private boolean responds(String path, Deadline limit) {
     try {
       return request("GET", path, "", limit.left()).status() == HttpURLConnection.HTTP_OK;
     } catch (IOException starting) {

@@ -352,14 +352,15 @@ public final class Applier {
   }
 
   private HasMetadata apply(HasMetadata object) {
-    while (true) {
-      try {
-        return serverSide(object, false);
-      } catch (KubernetesClientException e) {
-        if (!passes(e) || !tracker.sleep(BETWEEN_TRIES)) {
-          throw ApiServerError.of("apply", object, e);
-        }
-      }
+    try {
+      return tracker
+          .deadline()
+          .retry(
+              BETWEEN_TRIES,
+              () -> serverSide(object, false),
+              e -> e instanceof KubernetesClientException refusal && passes(refusal));
+    } catch (KubernetesClientException e) {
+      throw ApiServerError.of("apply", object, e);
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.Backlog;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.LogRecovery;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
@@ -36,10 +36,10 @@ public final class BrokerProgress {
   private final PodWatch watch;
   private final ProgressTracker tracker;
   private final Map<String, Backlog> least = new ConcurrentHashMap<>();
-  private final Map<String, TimeLimit> stalls = new ConcurrentHashMap<>();
+  private final Map<String, Deadline> stalls = new ConcurrentHashMap<>();
   private final Set<String> restarted = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
-  private TimeLimit pause;
+  private Deadline pause;
 
   /**
    * Creates the watch.
@@ -53,7 +53,7 @@ public final class BrokerProgress {
       PodWatch watch,
       ProgressTracker tracker,
       boolean isNew) {
-    this.pause = TimeLimit.in(isNew ? tracker.limit().dividedBy(4) : INTERVAL);
+    this.pause = Deadline.exact(isNew ? tracker.limit().dividedBy(4) : INTERVAL);
     this.client = client;
     this.access = access;
     this.watch = watch;
@@ -65,7 +65,7 @@ public final class BrokerProgress {
     if (!running.isDone() || !pause.passed()) {
       return;
     }
-    pause = TimeLimit.in(INTERVAL);
+    pause = Deadline.exact(INTERVAL);
     Map<String, Pod> pods = watch.pods();
     running =
         CompletableFuture.runAsync(
@@ -125,7 +125,7 @@ public final class BrokerProgress {
               : new Backlog(
                   Math.min(now.replicas(), before.replicas()),
                   Math.min(now.bytes(), before.bytes())));
-      stalls.put(pod.getMetadata().getUid(), TimeLimit.in(STALL));
+      stalls.put(pod.getMetadata().getUid(), Deadline.exact(STALL));
       if (before != null) {
         tracker.beginAnew();
       }
@@ -139,7 +139,7 @@ public final class BrokerProgress {
    * broker that registers.
    */
   private void restartIfStalled(BrokerPlan broker, Pod pod, ClusterAdmin admin) {
-    TimeLimit stall = stalls.get(pod.getMetadata().getUid());
+    Deadline stall = stalls.get(pod.getMetadata().getUid());
     if (access.plan().spec().migration().isPresent()
         && stall != null
         && stall.passed()

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
@@ -42,10 +43,10 @@ public final class PodReadinessAwaiter {
   private final Map<String, String> reported = new HashMap<>();
   private final Set<String> ended = new HashSet<>();
   private final Set<String> toBeRestarted = new HashSet<>();
-  private final Map<String, Long> refusedSince = new HashMap<>();
+  private final Map<String, Deadline> refusedSince = new HashMap<>();
   // A failure names only these nodes. The others aren't created yet.
   private List<String> created;
-  private long nextCheck = System.nanoTime() + LOG_CHECK_INTERVAL.toNanos();
+  private final Deadline nextCheck = Deadline.exact(LOG_CHECK_INTERVAL);
 
   public PodReadinessAwaiter(
       ClusterPlan plan,
@@ -148,13 +149,17 @@ public final class PodReadinessAwaiter {
    * Waits until none of these brokers is loading its logs, since a restart would begin that again.
    */
   public void logsLoaded(Collection<String> nodes) {
-    while (nodes.stream().anyMatch(progress::recovers)) {
-      progress.poll();
-      if (!tracker.sleep(LONGEST_CHECK_INTERVAL)) {
-        throw failure(
-            ": the recovery of logs makes no progress for " + tracker.limit().toSeconds() + " s");
-      }
+    if (!tracker.deadline().until(LONGEST_CHECK_INTERVAL, () -> haveLoadedLogs(nodes))) {
+      throw failure(
+          ": the recovery of logs makes no progress for " + tracker.limit().toSeconds() + " s");
     }
+  }
+
+  private boolean haveLoadedLogs(Collection<String> nodes) {
+    if (nodes.stream().anyMatch(progress::recovers)) {
+      progress.poll();
+    }
+    return nodes.stream().noneMatch(progress::recovers);
   }
 
   private boolean within(Duration limit, BooleanSupplier condition) {
@@ -183,7 +188,7 @@ public final class PodReadinessAwaiter {
     if (permanent) {
       throw failure(" can't serve");
     }
-    if (System.nanoTime() - nextCheck >= 0) {
+    if (nextCheck.passed()) {
       diagnosis
           .lostQuorum()
           .ifPresent(
@@ -194,7 +199,7 @@ public final class PodReadinessAwaiter {
           .filter(name -> !serves(name))
           .filter(name -> Optional.ofNullable(pods.get(name)).map(PodHealth::runs).orElse(false))
           .forEach(name -> diagnosis.line(name).ifPresent(line -> report(name + " (log)", line)));
-      nextCheck = System.nanoTime() + LOG_CHECK_INTERVAL.toNanos();
+      nextCheck.restart();
     }
   }
 
@@ -240,9 +245,7 @@ public final class PodReadinessAwaiter {
       refusedSince.remove(name);
       return false;
     }
-    long now = System.nanoTime();
-    long since = refusedSince.computeIfAbsent(name, first -> now);
-    return now - since >= REFUSED_FOR_GOOD.toNanos();
+    return refusedSince.computeIfAbsent(name, first -> Deadline.exact(REFUSED_FOR_GOOD)).passed();
   }
 
   private NotReadyException failure(String what) {

@@ -78,20 +78,20 @@ record CertificateObject(
     } catch (KubernetesClientException e) {
       throw ApiServerError.of("apply", wanted, e);
     }
-    for (Optional<String> reason = whyNotIssued(hosts);
-        reason.isPresent();
-        reason = whyNotIssued(hosts)) {
-      if (!tracker.sleep(Duration.ofMillis(500))) {
-        throw new NotReadyException(
-            FailureCode.CREDENTIALS_UNAVAILABLE,
-            this
-                + ": not issued within "
-                + tracker.limit().toSeconds()
-                + " s: "
-                + reason.get()
-                + "\n  fix: check its issuer and the events of the object, then deploy again",
-            List.of());
-      }
+    Optional<String> reason =
+        tracker
+            .deadline()
+            .poll(Duration.ofMillis(500), () -> whyNotIssued(hosts), Optional::isEmpty);
+    if (reason.isPresent()) {
+      throw new NotReadyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
+          this
+              + ": not issued within "
+              + tracker.limit().toSeconds()
+              + " s: "
+              + reason.get()
+              + "\n  fix: check its issuer and the events of the object, then deploy again",
+          List.of());
     }
   }
 

@@ -2,16 +2,15 @@ package dev.slipway.kubernetes.internal.credential;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.credential.CertificateExpiry;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +42,7 @@ public record CredentialVerification(KubernetesClient client, SecurityPlan plan)
   }
 
   private ProbeResult signingKeys(Credentials stored) {
-    TimeLimit time = TimeLimit.in(Duration.ZERO);
+    Stopwatch time = Stopwatch.start();
     Set<JsonNode> current = keys(new ServiceAccountTokens(client).keys());
     Set<JsonNode> ofBrokers = keys(stored.find(SecurityPlan.TOKEN_KEYS).orElse("{}"));
     return current.equals(ofBrokers)

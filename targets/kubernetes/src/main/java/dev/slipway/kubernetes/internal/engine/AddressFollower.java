@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.listener.AddressWatch;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -55,7 +56,8 @@ public final class AddressFollower implements AutoCloseable {
 
   /** Updates the brokers once, and returns whether nothing is left to do until the next change. */
   private boolean attempt() throws InterruptedException {
-    ProgressTracker tracker = new ProgressTracker(ATTEMPT, target.options().progress());
+    ProgressTracker tracker =
+        new ProgressTracker(Deadline.exact(ATTEMPT), target.options().progress());
     try (RequestExecutor requests = new RequestExecutor()) {
       new AddressUpdate(target, access, requests, tracker).follow();
       return true;

@@ -1,11 +1,14 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TransientErrors;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Repeats a change after transient errors. Each attempt skips the steps that are already done. */
@@ -24,18 +27,32 @@ public final class RetryLoop {
    * error after the time limit.
    */
   public static <T> T of(ProgressTracker tracker, Supplier<T> attempt) {
-    int ports = PORTS;
-    while (true) {
-      try {
-        return attempt.get();
-      } catch (KubernetesClientException | ApplyException e) {
-        boolean passes =
-            TransientErrors.isTransient(e) || (ApiServerError.isOfTakenPort(e) && ports-- > 0);
-        if (!passes || !tracker.sleep(PAUSE)) {
-          throw e;
-        }
-        tracker.report("again", String.valueOf(e.getMessage()));
+    AtomicInteger ports = new AtomicInteger(PORTS);
+    try {
+      return tracker.retry("again", PAUSE, attempt, e -> ifTransient(e, ports));
+    } catch (KubernetesClientException e) {
+      if (!TransientErrors.isTransient(e)) {
+        throw e;
       }
+      throw new ApplyException(
+          FailureCode.API_SERVER_ERROR,
+          "The API server fails, and has not recovered within "
+              + tracker.limit().toSeconds()
+              + " s: "
+              + ApiServerError.withRootCause(e)
+              + "\n  fix: check the API server and the connection to it, then repeat the call; applied changes remain",
+          e);
     }
+  }
+
+  private static Optional<String> ifTransient(Exception failure, AtomicInteger ports) {
+    if (!(failure instanceof KubernetesClientException || failure instanceof ApplyException)) {
+      return Optional.empty();
+    }
+    RuntimeException e = (RuntimeException) failure;
+    return TransientErrors.isTransient(e)
+            || (ApiServerError.isOfTakenPort(e) && ports.getAndDecrement() > 0)
+        ? Optional.of(ApiServerError.withRootCause(e))
+        : Optional.empty();
   }
 }

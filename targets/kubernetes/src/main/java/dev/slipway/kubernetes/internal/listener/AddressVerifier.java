@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,27 +79,32 @@ final class AddressVerifier {
    * anywhere yet, the packets are dropped, and TCP sends them again only after a second.
    */
   private void prove(int broker, Endpoint address) {
-    Duration patience = FIRST_ANSWER;
-    Optional<String> why = whyNot(broker, address, patience);
-    while (why.isPresent()) {
-      if (!tracker.sleep(Duration.ofMillis(50))) {
-        throw new NotReadyException(
-            FailureCode.ADDRESS_UNAVAILABLE,
-            "Cluster '"
-                + plan.name()
-                + "': "
-                + address
-                + " does not lead to broker "
-                + broker
-                + " from here: "
-                + why.get()
-                + "; the brokers run, and don't advertise it\n  fix: make it reachable from"
-                + " this computer, then deploy again; if it is unreachable on purpose, first deploy"
-                + " without the old exposure",
-            List.of());
-      }
-      patience = patience.compareTo(ANSWER) < 0 ? patience.multipliedBy(2) : ANSWER;
-      why = whyNot(broker, address, patience);
+    Iterator<Duration> patience =
+        Stream.iterate(
+                FIRST_ANSWER, last -> last.compareTo(ANSWER) < 0 ? last.multipliedBy(2) : ANSWER)
+            .iterator();
+    Optional<String> why =
+        tracker
+            .deadline()
+            .poll(
+                Duration.ofMillis(50),
+                () -> whyNot(broker, address, patience.next()),
+                Optional::isEmpty);
+    if (why.isPresent()) {
+      throw new NotReadyException(
+          FailureCode.ADDRESS_UNAVAILABLE,
+          "Cluster '"
+              + plan.name()
+              + "': "
+              + address
+              + " does not lead to broker "
+              + broker
+              + " from here: "
+              + why.get()
+              + "; the brokers run, and don't advertise it\n  fix: make it reachable from"
+              + " this computer, then deploy again; if it is unreachable on purpose, first deploy"
+              + " without the old exposure",
+          List.of());
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -224,12 +224,10 @@ public final class DynamicListeners {
       return;
     }
     Duration left = tracker.left();
-    TimeLimit limit = TimeLimit.in(left.compareTo(TAKEN) < 0 ? left : TAKEN);
     int observer = observer(before);
-    Map<Integer, String> others = notTaken(before, after, observer);
-    while (!others.isEmpty() && limit.sleep(Duration.ofMillis(50))) {
-      others = notTaken(before, after, observer);
-    }
+    Map<Integer, String> others =
+        Deadline.exact(left.compareTo(TAKEN) < 0 ? left : TAKEN)
+            .poll(Duration.ofMillis(50), () -> notTaken(before, after, observer), Map::isEmpty);
     if (others.isEmpty()) {
       return;
     }

@@ -68,7 +68,7 @@ public final class MigrationPlanner implements StagedChange {
     List<Problem> problems = new ArrayList<>(migration.problems(facts));
     problems.addAll(planner.problems(migration.deployed(), metadata));
     return problems.isEmpty()
-        ? runner.run(migration, metadata, TimeLimit.in(target.options().limit()))
+        ? runner.run(migration, metadata, TimeLimit.in(target.options().limit().atPresentLoad()))
         : Rehearsal.refused(problems, metadata);
   }
 

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.pods;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import io.fabric8.kubernetes.api.model.Event;
@@ -87,7 +87,7 @@ public final class PodWatch implements AutoCloseable {
    */
   public boolean await(Duration limit, Duration atLeastEvery, BooleanSupplier condition)
       throws InterruptedException {
-    TimeLimit running = TimeLimit.in(limit);
+    Deadline running = Deadline.exact(limit);
     while (true) {
       long seen = changes();
       if (condition.getAsBoolean()) {

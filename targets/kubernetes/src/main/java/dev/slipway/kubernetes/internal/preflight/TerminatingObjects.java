@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,22 +97,28 @@ public final class TerminatingObjects {
     }
     tracker.report("apply", Ownership.named(there) + " is being deleted; waiting until it is gone");
     String uid = there.getMetadata().getUid();
-    while (there != null && there.getMetadata().getUid().equals(uid)) {
-      if (!tracker.sleep(Duration.ofMillis(500))) {
-        throw new NotReadyException(
-            "Cluster '"
-                + cluster
-                + "': "
-                + Ownership.named(there)
-                + " is still being deleted after "
-                + tracker.limit().toSeconds()
-                + " s"
-                + finalizers(there)
-                + " (expected: it is gone, so that it can be created again)\n  fix: check by"
-                + " kubectl describe why it still exists, then deploy again",
-            List.of());
-      }
-      there = client.resource(terminating).get();
+    Optional<HasMetadata> left =
+        tracker
+            .deadline()
+            .poll(
+                Duration.ofMillis(500),
+                () ->
+                    Optional.ofNullable(client.resource(terminating).get())
+                        .filter(now -> now.getMetadata().getUid().equals(uid)),
+                Optional::isEmpty);
+    if (left.isPresent()) {
+      throw new NotReadyException(
+          "Cluster '"
+              + cluster
+              + "': "
+              + Ownership.named(there)
+              + " is still being deleted after "
+              + tracker.limit().toSeconds()
+              + " s"
+              + finalizers(left.get())
+              + " (expected: it is gone, so that it can be created again)\n  fix: check by"
+              + " kubectl describe why it still exists, then deploy again",
+          List.of());
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
@@ -47,12 +47,10 @@ public final class Rebalancing {
     try (ClusterAdmin admin = access.admin()) {
       ReplicaAdmin replicas = admin.replicas();
       int planned = access.plan().brokers().size();
-      Map<Integer, String> racks = replicas.racks();
       // The metadata of the responding broker may not contain a broker yet that has just returned.
-      TimeLimit limit = TimeLimit.in(REQUEST_TIMEOUT);
-      while (racks.size() < planned && limit.sleep(Duration.ofMillis(200))) {
-        racks = replicas.racks();
-      }
+      Map<Integer, String> racks =
+          Deadline.exact(REQUEST_TIMEOUT)
+              .poll(Duration.ofMillis(200), replicas::racks, seen -> seen.size() >= planned);
       if (racks.size() < planned) {
         throw new IllegalStateException(racks.size() + " of " + planned + " brokers serve");
       }

@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.restart;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The policy for brokers: the active controller is the last, and a broker restarts only while
@@ -22,18 +21,11 @@ final class BrokerRestartPolicy implements RestartPolicy {
   }
 
   @Override
-  public int last(Consumer<String> unknown) {
-    while (true) {
-      String reason = "no broker is the controller";
-      try {
-        Optional<Integer> controller = admin.controller();
-        if (controller.isPresent()) {
-          return controller.get();
-        }
-      } catch (IllegalStateException e) {
-        reason = String.valueOf(e.getMessage());
-      }
-      unknown.accept(reason);
+  public Last last() {
+    try {
+      return admin.controller().map(Last::of).orElse(Last.unknown("no broker is the controller"));
+    } catch (IllegalStateException e) {
+      return Last.unknown(String.valueOf(e.getMessage()));
     }
   }
 

@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.restart;
 
 import dev.slipway.core.plan.NodePlan;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The policy for brokers that are KRaft controllers, too (combined mode).
@@ -13,8 +12,8 @@ import java.util.function.Consumer;
 record CombinedRestartPolicy(ControllerRestartPolicy controllers, BrokerRestartPolicy brokers)
     implements RestartPolicy {
   @Override
-  public int last(Consumer<String> unknown) {
-    return controllers.last(unknown);
+  public Last last() {
+    return controllers.last();
   }
 
   @Override

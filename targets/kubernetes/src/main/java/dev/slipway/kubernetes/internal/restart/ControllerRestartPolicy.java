@@ -5,7 +5,6 @@ import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -23,14 +22,11 @@ record ControllerRestartPolicy(Supplier<ControllerLook> status) implements Resta
   }
 
   @Override
-  public int last(Consumer<String> unknown) {
-    while (true) {
-      ControllerLook now = status.get();
-      if (now.leader().isPresent()) {
-        return now.leader().getAsInt();
-      }
-      now.whyNotWhole().ifPresent(unknown);
-    }
+  public Last last() {
+    ControllerLook now = status.get();
+    return now.leader().isPresent()
+        ? Last.of(now.leader().getAsInt())
+        : Last.unknown(now.whyNotWhole().orElse("no controller leads"));
   }
 
   @Override

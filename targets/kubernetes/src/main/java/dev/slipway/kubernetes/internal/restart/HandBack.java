@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Replaces pods of Slipway by those of another tool's StatefulSet, under the conditions of a
@@ -105,25 +108,28 @@ public record HandBack(
     if (workload.role() != NodeRole.BROKER) {
       return;
     }
-    Optional<ClusterAdmin.Backlog> backlog = Optional.empty();
+    AtomicReference<String> reason = new AtomicReference<>("it isn't registered");
+    AtomicLong fewestBytes = new AtomicLong(Long.MAX_VALUE);
     try (ClusterAdmin admin = access.admin()) {
-      long fewestBytes = Long.MAX_VALUE;
-      do {
-        try {
-          backlog = admin.backlog(node.id());
-        } catch (IllegalStateException e) {
-          tracker.report("await", node.name() + ": " + e.getMessage());
-        }
-        if (backlog.filter(left -> left.replicas() == 0).isPresent()) {
-          return;
-        }
-        if (backlog.isPresent() && backlog.get().bytes() < fewestBytes) {
-          fewestBytes = backlog.get().bytes();
-          tracker.beginAnew();
-        }
-      } while (tracker.sleep(INTERVAL));
+      Deadline.Attempt<Boolean, RuntimeException> inSync =
+          () -> {
+            try {
+              Optional<ClusterAdmin.Backlog> backlog = admin.backlog(node.id());
+              reason.set(backlog.map(Object::toString).orElse("it isn't registered"));
+              if (backlog.isPresent() && backlog.get().bytes() < fewestBytes.get()) {
+                fewestBytes.set(backlog.get().bytes());
+                tracker.beginAnew();
+              }
+              return backlog.filter(left -> left.replicas() == 0).isPresent();
+            } catch (IllegalStateException e) {
+              tracker.report("await", node.name() + ": " + e.getMessage());
+              return false;
+            }
+          };
+      if (!tracker.deadline().until(INTERVAL, inSync)) {
+        throw stuck(node, String.valueOf(reason.get()));
+      }
     }
-    throw stuck(node, backlog.map(Object::toString).orElse("it isn't registered"));
   }
 
   private NotReadyException stuck(NodePlan node, String reason) {

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.restart;
 
-import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
@@ -9,7 +9,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -68,18 +70,17 @@ public final class LeaderHandover {
    * @param deleted the uids of deleted pods, which must be gone first
    */
   private Optional<Pod> leader(Set<String> deleted) {
-    TimeLimit patience = TimeLimit.in(PATIENCE);
-    while (true) {
-      ZooKeeperQuorumStatus now = ZooKeeperRestartPolicy.status(access, this::serves);
-      boolean settled =
-          now.whyNotWhole().isEmpty()
-              && now.leader().isPresent()
-              && watch.pods().values().stream()
-                  .noneMatch(pod -> deleted.contains(pod.getMetadata().getUid()));
-      if (settled || patience.passed() || !tracker.sleep(Duration.ofMillis(500))) {
-        return pod(now.leader());
-      }
-    }
+    return pod(
+        Deadline.exact(Collections.min(List.of(PATIENCE, tracker.left())))
+            .poll(
+                Duration.ofMillis(500),
+                () -> ZooKeeperRestartPolicy.status(access, this::serves),
+                now ->
+                    now.whyNotWhole().isEmpty()
+                        && now.leader().isPresent()
+                        && watch.pods().values().stream()
+                            .noneMatch(pod -> deleted.contains(pod.getMetadata().getUid())))
+            .leader());
   }
 
   private boolean serves(String name) {

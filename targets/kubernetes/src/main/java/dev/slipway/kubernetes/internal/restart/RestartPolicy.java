@@ -5,7 +5,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /** A rule for the order of restarts: which node is the last, and when each node may restart. */
@@ -33,14 +33,24 @@ sealed interface RestartPolicy extends AutoCloseable
     };
   }
 
+  /** Requests the node that is restarted last, which is the leader or the active controller. */
+  Last last();
+
   /**
-   * Returns the id of the node that is restarted last, which is the leader or the active
-   * controller. Repeats the request until the id is known, since otherwise this node could be
-   * restarted first.
+   * The node that is restarted last.
    *
-   * @param unknown receives the reason whenever the id is unknown; it waits for a while, or throws
+   * @param id its id, if it is known
+   * @param whyUnknown the reason if it isn't
    */
-  int last(Consumer<String> unknown);
+  record Last(OptionalInt id, String whyUnknown) {
+    static Last of(int id) {
+      return new Last(OptionalInt.of(id), "");
+    }
+
+    static Last unknown(String reason) {
+      return new Last(OptionalInt.empty(), reason);
+    }
+  }
 
   /** Returns the reason why a node must not be restarted at the moment; empty if it may be. */
   Optional<String> whyNotNow(NodePlan node);

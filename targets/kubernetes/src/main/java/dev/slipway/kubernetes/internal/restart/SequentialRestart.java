@@ -4,10 +4,10 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Restarts nodes one after the other, each as soon as the {@link RestartPolicy} allows it. */
@@ -36,31 +36,38 @@ final class SequentialRestart {
       RestartPolicy policy,
       Runnable precautions,
       Consumer<NodePlan> restart) {
-    int last = policy.last(reason -> pause(nodes.get(0), reason, SHORTEST));
+    // Polling is necessary, since Kafka and ZooKeeper send no events when a leader was elected or a
+    // replica has caught up.
+    RestartPolicy.Last known =
+        tracker.deadline().poll(SHORTEST, policy::last, now -> now.id().isPresent());
+    int last = known.id().orElseThrow(() -> stuck(nodes.get(0), known.whyUnknown()));
     List<NodePlan> ordered =
         nodes.stream().sorted(Comparator.comparing(node -> node.id() == last)).toList();
     for (NodePlan node : ordered) {
       precautions.run();
-      Optional<String> reason = policy.whyNotNow(node);
-      reason.ifPresent(first -> tracker.report("restart", node.name() + " waits: " + first));
-      for (Duration interval = SHORTEST;
-          reason.isPresent();
-          interval = Collections.min(List.of(LONGEST, interval.plus(interval.dividedBy(4))))) {
-        pause(node, reason.get(), interval);
-        reason = policy.whyNotNow(node);
-      }
+      awaitTurn(node, policy);
       restart.accept(node);
     }
   }
 
-  /**
-   * Waits before the next check. Polling is necessary, since Kafka and ZooKeeper send no events
-   * when a replica has caught up or a leader was elected.
-   */
-  private void pause(NodePlan next, String reason, Duration interval) {
-    if (!tracker.sleep(interval)) {
-      throw stuck(
-          next, (Thread.currentThread().isInterrupted() ? "interrupted while " : "") + reason);
+  private void awaitTurn(NodePlan node, RestartPolicy policy) {
+    AtomicBoolean reported = new AtomicBoolean();
+    Optional<String> reason =
+        tracker
+            .deadline()
+            .poll(
+                SHORTEST,
+                LONGEST,
+                () -> {
+                  Optional<String> now = policy.whyNotNow(node);
+                  if (now.isPresent() && !reported.getAndSet(true)) {
+                    tracker.report("restart", node.name() + " waits: " + now.get());
+                  }
+                  return now;
+                },
+                Optional::isEmpty);
+    if (reason.isPresent()) {
+      throw stuck(node, reason.get());
     }
   }
 
@@ -71,6 +78,7 @@ final class SequentialRestart {
             + "': the restart stopped before "
             + next.name()
             + ": "
+            + (Thread.currentThread().isInterrupted() ? "interrupted while " : "")
             + reason
             + "; deploy again to continue",
         List.of());

@@ -6,7 +6,6 @@ import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -44,18 +43,15 @@ final class ZooKeeperRestartPolicy implements RestartPolicy {
    * returned.
    */
   @Override
-  public int last(Consumer<String> unknown) {
+  public Last last() {
     if (servers.size() == 1) {
-      return servers.get(0).id();
+      return Last.of(servers.get(0).id());
     }
-    while (true) {
-      ZooKeeperQuorumStatus now = status.get();
-      Optional<String> broken = now.whyNotWhole();
-      if (broken.isEmpty() && now.leader().isPresent()) {
-        return now.leader().getAsInt();
-      }
-      unknown.accept(broken.orElse("no ZooKeeper server leads"));
-    }
+    ZooKeeperQuorumStatus now = status.get();
+    Optional<String> broken = now.whyNotWhole();
+    return broken.isEmpty() && now.leader().isPresent()
+        ? Last.of(now.leader().getAsInt())
+        : Last.unknown(broken.orElse("no ZooKeeper server leads"));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
 import java.net.HttpURLConnection;
 
 /** Interprets the errors with which the API server refuses an object, and adds advice. */
@@ -92,6 +93,16 @@ public final class ApiServerError {
               + " class, and clients have no connection through it until then";
     }
     return server.replace('\n', ' ') + fix;
+  }
+
+  /** Returns the message of a failure, with the error of the connection if it has one. */
+  public static String withRootCause(Throwable failure) {
+    Throwable root = rootCause(failure);
+    return failure.getMessage() + (root instanceof IOException ? " (" + root + ")" : "");
+  }
+
+  static Throwable rootCause(Throwable failure) {
+    return failure.getCause() == null ? failure : rootCause(failure.getCause());
   }
 
   private static String verb(String verb) {

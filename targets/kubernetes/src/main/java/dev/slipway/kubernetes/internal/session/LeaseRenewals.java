@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.time.Stopwatch;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.time.Duration;
@@ -18,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class LeaseRenewals {
   private @Nullable String holder;
   private @Nullable ZonedDateTime renewed;
-  private long seen;
+  private Stopwatch seen = Stopwatch.start();
   private boolean renewedSince;
 
   /** Returns the time until the Lease expires unless it is renewed; zero if it has expired. */
   synchronized Duration untilExpiry(Lease lease) {
     observe(lease.getSpec());
-    Duration left = duration(lease.getSpec()).minusNanos(System.nanoTime() - seen);
+    Duration left = duration(lease.getSpec()).minus(seen.elapsed());
     return left.isNegative() ? Duration.ZERO : left;
   }
 
@@ -40,7 +41,7 @@ final class LeaseRenewals {
       renewedSince = sameHolder;
       holder = lease.getHolderIdentity();
       renewed = lease.getRenewTime();
-      seen = System.nanoTime();
+      seen = Stopwatch.start();
     }
   }
 

@@ -1,12 +1,16 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.BrokersUnavailableException;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.kubernetes.change.Progress;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,28 +20,27 @@ public final class ProgressTracker {
   private static final Logger LOG = LoggerFactory.getLogger(ProgressTracker.class);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
-  private volatile TimeLimit limit;
+  private final Deadline deadline;
   private final Consumer<? super Progress> listener;
   private final Set<Object> milestones = ConcurrentHashMap.newKeySet();
-  private volatile Duration before = Duration.ZERO;
 
-  public ProgressTracker(Duration limit, Consumer<? super Progress> listener) {
-    this.limit = TimeLimit.in(limit);
+  public ProgressTracker(Deadline deadline, Consumer<? super Progress> listener) {
+    this.deadline = deadline;
     this.listener = listener;
   }
 
   public Duration limit() {
-    return limit.limit();
+    return deadline.limit();
   }
 
   /** Returns the time that is left; zero if the limit is over. */
   public Duration left() {
-    return limit.left();
+    return deadline.left();
   }
 
-  /** Sleeps between two checks of a condition, like {@link TimeLimit#sleep}. */
-  public boolean sleep(Duration interval) {
-    return limit.sleep(interval);
+  /** Returns the time limit, for waits. Progress restarts it, also during a wait. */
+  public Deadline deadline() {
+    return deadline;
   }
 
   /**
@@ -45,8 +48,7 @@ public final class ProgressTracker {
    * work.
    */
   public void beginAnew() {
-    before = elapsed();
-    limit = TimeLimit.in(limit.limit());
+    deadline.restart();
   }
 
   /**
@@ -60,7 +62,7 @@ public final class ProgressTracker {
   }
 
   Duration elapsed() {
-    return before.plus(limit.elapsed());
+    return deadline.elapsed();
   }
 
   /**
@@ -70,16 +72,34 @@ public final class ProgressTracker {
    * @throws BrokersUnavailableException if they don't within the limit
    */
   public <T> T whenBrokersRespond(String phase, Supplier<T> work) {
-    while (true) {
-      try {
-        return work.get();
-      } catch (BrokersUnavailableException e) {
-        if (!sleep(RETRY_INTERVAL)) {
-          throw e;
-        }
-        report(phase, "retrying: " + e.getMessage());
-      }
-    }
+    return retry(
+        phase,
+        RETRY_INTERVAL,
+        work,
+        e ->
+            e instanceof BrokersUnavailableException
+                ? Optional.of("retrying: " + e.getMessage())
+                : Optional.empty());
+  }
+
+  /**
+   * Repeats work after transient failures, and reports each of them before the next attempt.
+   *
+   * @param ifTransient returns the message for a transient failure, and nothing for another
+   */
+  public <T> T retry(
+      String phase,
+      Duration interval,
+      Supplier<T> work,
+      Function<Exception, Optional<String>> ifTransient) {
+    Queue<String> unreported = new ArrayDeque<>();
+    return deadline.retry(
+        interval,
+        () -> {
+          Optional.ofNullable(unreported.poll()).ifPresent(message -> report(phase, message));
+          return work.get();
+        },
+        e -> ifTransient.apply(e).map(unreported::add).isPresent());
   }
 
   public synchronized void report(String phase, String message) {

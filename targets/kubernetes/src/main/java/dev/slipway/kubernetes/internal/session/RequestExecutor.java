@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -13,14 +14,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Runs the requests of one deployment on several threads. */
 public final class RequestExecutor implements AutoCloseable {
   private static final int AT_ONCE = 8;
   private static final int ATTEMPTS = 5;
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, daemons());
 
@@ -46,16 +46,15 @@ public final class RequestExecutor implements AutoCloseable {
   }
 
   private static <T> T call(Supplier<T> request) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return request.get();
-      } catch (KubernetesClientException | ApplyException e) {
-        if (attempt == ATTEMPTS || !TransientErrors.isTransient(e)) {
-          throw e;
-        }
-        LockSupport.parkNanos(attempt * PAUSE.toNanos());
-      }
-    }
+    AtomicInteger attempts = new AtomicInteger();
+    return Deadline.never()
+        .retry(
+            PAUSE,
+            request::get,
+            e ->
+                (e instanceof KubernetesClientException || e instanceof ApplyException)
+                    && attempts.incrementAndGet() < ATTEMPTS
+                    && TransientErrors.isTransient((RuntimeException) e));
   }
 
   /**

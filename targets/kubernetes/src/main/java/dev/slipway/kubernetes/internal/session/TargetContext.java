@@ -17,6 +17,7 @@ public final class TargetContext {
   private final TargetOptions options;
   private final ProviderSource providers = ProviderSource.of(TargetContext.class.getClassLoader());
   private final LeaseRenewals renewals = new LeaseRenewals();
+  private volatile boolean responded;
   private @Nullable ServerVersion version;
   private ClusterAdmin.@Nullable Factory admins;
   private @Nullable Verifier verifier;
@@ -34,8 +35,16 @@ public final class TargetContext {
     return options;
   }
 
-  /** Returns the Kubernetes client of the caller. */
+  /**
+   * Returns the Kubernetes client of the caller, once its API server has responded.
+   *
+   * @throws dev.slipway.core.problem.ApplyException if the API server can't be reached
+   */
   public KubernetesClient client() {
+    if (!responded) {
+      ApiServerContact.require(options.client());
+      responded = true;
+    }
     return options.client();
   }
 
@@ -84,7 +93,7 @@ public final class TargetContext {
 
   /** Creates the progress tracker of a change, which starts its time limit. */
   public ProgressTracker begin() {
-    return new ProgressTracker(options.limit(), options.progress());
+    return new ProgressTracker(options.limit().start(), options.progress());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
  */
 public record TargetOptions(
     KubernetesClient client,
-    Duration limit,
+    Timeout limit,
     Patches patches,
     boolean force,
     Consumer<? super Progress> progress,
@@ -27,7 +28,7 @@ public record TargetOptions(
     RolloutOptions transition) {
   /** Creates options with default values for everything else. */
   public static TargetOptions of(
-      KubernetesClient client, Duration limit, Consumer<? super Progress> progress) {
+      KubernetesClient client, Timeout limit, Consumer<? super Progress> progress) {
     return new TargetOptions(
         client,
         limit,
@@ -38,9 +39,10 @@ public record TargetOptions(
         RolloutOptions.PLAIN);
   }
 
-  /** Returns a copy with another time limit. */
+  /** Returns a copy with a time limit of the user. */
   public TargetOptions within(Duration other) {
-    return new TargetOptions(client, other, patches, force, progress, platform, transition);
+    return new TargetOptions(
+        client, Timeout.exact(other), patches, force, progress, platform, transition);
   }
 
   /** Returns a copy with other patches. */
@@ -69,7 +71,7 @@ public record TargetOptions(
   }
 
   /** Returns the default options, without a listener for progress. */
-  public static TargetOptions of(KubernetesClient client, Duration limit) {
+  public static TargetOptions of(KubernetesClient client, Timeout limit) {
     return of(client, limit, new NoProgress());
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
@@ -7,7 +8,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -165,19 +165,19 @@ public final class DynamicBrokerConfigs {
    */
   private List<String> unableToTake(Map<String, String> changes) {
     List<Integer> ids = plan.brokers().stream().map(BrokerPlan::id).toList();
-    TimeLimit limit = TimeLimit.in(TAKING);
-    List<String> unable;
-    boolean last;
-    do {
-      // A request may take until the deadline and return an older state, so one more follows.
-      last = !limit.sleep(Duration.ofMillis(100));
-      Map<Integer, Map<String, SettingInForce>> inForce = admin.settings(changes.keySet(), ids);
-      unable =
-          plan.brokers().stream()
+    Deadline.Attempt<List<String>, RuntimeException> check =
+        () -> {
+          Map<Integer, Map<String, SettingInForce>> inForce = admin.settings(changes.keySet(), ids);
+          return plan.brokers().stream()
               .filter(broker -> !isInForce(changes, inForce.getOrDefault(broker.id(), Map.of())))
               .map(BrokerPlan::name)
               .toList();
-    } while (!unable.isEmpty() && !last);
+        };
+    List<String> unable = Deadline.exact(TAKING).poll(Duration.ofMillis(100), check, List::isEmpty);
+    if (!unable.isEmpty()) {
+      // A request may take until the deadline and return an older state, so one more follows.
+      unable = check.run();
+    }
     // If no broker has the value, they apply it but return it in another notation.
     return unable.size() < ids.size() ? unable : List.of();
   }

@@ -212,20 +212,20 @@ public final class BrokerConfigurator {
 
   public static void awaitBrokers(
       String cluster, int brokers, ClusterAdmin admin, ProgressTracker tracker) {
-    Optional<String> reason = admin.whyNotComplete(brokers);
-    while (reason.isPresent()) {
-      if (!tracker.sleep(Duration.ofMillis(200))) {
-        throw new NotReadyException(
-            FailureCode.NODES_NOT_READY,
-            "Cluster '"
-                + cluster
-                + "': not every broker is registered within "
-                + tracker.limit().toSeconds()
-                + " s: "
-                + reason.get(),
-            List.of());
-      }
-      reason = admin.whyNotComplete(brokers);
+    Optional<String> reason =
+        tracker
+            .deadline()
+            .poll(Duration.ofMillis(200), () -> admin.whyNotComplete(brokers), Optional::isEmpty);
+    if (reason.isPresent()) {
+      throw new NotReadyException(
+          FailureCode.NODES_NOT_READY,
+          "Cluster '"
+              + cluster
+              + "': not every broker is registered within "
+              + tracker.limit().toSeconds()
+              + " s: "
+              + reason.get(),
+          List.of());
     }
     tracker.report("await", "all brokers are registered");
   }

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;
@@ -80,26 +80,32 @@ public final class ListenerUpdater {
    */
   boolean ensure(KubernetesAccess access) {
     ListenerMetadata metadata = new ListenerMetadata(access, requests);
-    while (true) {
-      // Repeated, since a broker that has just started can be missing in the metadata of others.
-      boolean old = updateWhenReady(access);
-      Optional<Map<Integer, String>> differences = metadata.differences();
-      if (differences.filter(Map::isEmpty).isPresent()) {
-        return old;
-      }
-      if (!tracker.sleep(Duration.ofMillis(200))) {
-        throw new NotReadyException(
-            FailureCode.ADDRESS_UNAVAILABLE,
-            "Cluster '"
-                + access.plan().name()
-                + "': brokers don't advertise the planned addresses within "
-                + tracker.limit().toSeconds()
-                + " s: "
-                + differences.map(ListenerUpdater::text).orElse("not all of them respond")
-                + "\n  fix: check the logs of these brokers, then deploy again",
-            List.of());
-      }
+    AtomicBoolean old = new AtomicBoolean();
+    Optional<Map<Integer, String>> differences =
+        tracker
+            .deadline()
+            .poll(
+                Duration.ofMillis(200),
+                () -> {
+                  // Repeated, since a broker that has just started can be missing in the metadata
+                  // of others.
+                  old.set(updateWhenReady(access));
+                  return metadata.differences();
+                },
+                seen -> seen.filter(Map::isEmpty).isPresent());
+    if (differences.filter(Map::isEmpty).isEmpty()) {
+      throw new NotReadyException(
+          FailureCode.ADDRESS_UNAVAILABLE,
+          "Cluster '"
+              + access.plan().name()
+              + "': brokers don't advertise the planned addresses within "
+              + tracker.limit().toSeconds()
+              + " s: "
+              + differences.map(ListenerUpdater::text).orElse("not all of them respond")
+              + "\n  fix: check the logs of these brokers, then deploy again",
+          List.of());
     }
+    return old.get();
   }
 
   private boolean updateWhenReady(KubernetesAccess access) {
@@ -188,7 +194,7 @@ public final class ListenerUpdater {
       return;
     }
     tracker.report("advertise", "old listeners and ports stay open for " + time.toSeconds() + " s");
-    requests.run(() -> TimeLimit.in(time).sleep(time));
+    requests.run(() -> Deadline.delay(time));
     tracker.beginAnew();
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -8,7 +9,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.listener.DynamicListeners;
@@ -96,11 +96,11 @@ public record PreRestartActions(
 
   private void copy(boolean singleReplicas) {
     try (ClusterAdmin admin = access.admin()) {
-      TimeLimit limit = TimeLimit.in(REGISTRATION);
-      while (admin.whyNotComplete(access.plan().brokers().size()).isPresent()
-          && limit.sleep(Duration.ofMillis(200))) {
-        // The wait is limited, since a broker may need this restart to be registered again.
-      }
+      // The wait is limited, since a broker may need this restart to be registered again.
+      Deadline.exact(REGISTRATION)
+          .until(
+              Duration.ofMillis(200),
+              () -> admin.whyNotComplete(access.plan().brokers().size()).isEmpty());
       new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
       if (singleReplicas) {
         new TemporaryReplicas(admin.replicas(), throttle, tracker).give(access.plan().brokerIds());

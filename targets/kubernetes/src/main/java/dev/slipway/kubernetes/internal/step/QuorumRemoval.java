@@ -88,20 +88,29 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
             .inNamespace(namespace)
             .withLabels(Ownership.selector(stored.name()))
             .withLabel(Labels.COMPONENT, NodeLayout.of(stored, role).component());
-    for (List<T> left = objects.list().getItems();
-        !left.isEmpty();
-        left = objects.list().getItems()) {
-      // Kafka needs none of the data of these nodes, and has no controller during a rollback.
-      left.forEach(object -> context.client().resource(object).withGracePeriod(1).delete());
-      if (!context.tracker().sleep(INTERVAL)) {
-        throw new NotReadyException(
-            "Cluster '"
-                + stored.name()
-                + "': "
-                + left.stream().map(Ownership::named).toList()
-                + " still exist\n  fix: deploy again to continue",
-            List.of());
-      }
+    List<T> left =
+        context
+            .tracker()
+            .deadline()
+            .poll(
+                INTERVAL,
+                () -> {
+                  List<T> there = objects.list().getItems();
+                  // Kafka needs none of the data of these nodes, and has no controller during a
+                  // rollback.
+                  there.forEach(
+                      object -> context.client().resource(object).withGracePeriod(1).delete());
+                  return there;
+                },
+                List::isEmpty);
+    if (!left.isEmpty()) {
+      throw new NotReadyException(
+          "Cluster '"
+              + stored.name()
+              + "': "
+              + left.stream().map(Ownership::named).toList()
+              + " still exist\n  fix: deploy again to continue",
+          List.of());
     }
   }
 }

@@ -220,12 +220,15 @@ public final class SecurityUpdater {
       return;
     }
     BrokerConfigurator.members(admin, plan.cluster(), tracker);
-    Optional<String> incomplete = access.quorum(kraft.voters(), RESPONSE).whyNotWhole();
-    while (incomplete.isPresent()) {
-      if (!tracker.sleep(Duration.ofMillis(500))) {
-        throw new IllegalStateException(incomplete.get());
-      }
-      incomplete = access.quorum(kraft.voters(), RESPONSE).whyNotWhole();
+    Optional<String> incomplete =
+        tracker
+            .deadline()
+            .poll(
+                Duration.ofMillis(500),
+                () -> access.quorum(kraft.voters(), RESPONSE).whyNotWhole(),
+                Optional::isEmpty);
+    if (incomplete.isPresent()) {
+      throw new IllegalStateException(incomplete.get());
     }
     // The workload with the controllers is the first one.
     int regular =

@@ -6,6 +6,7 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.Target;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
+import dev.slipway.kubernetes.internal.session.ApiServerContact;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** Launches the clusters of a test run in a Kubernetes cluster, each in its own namespace. */
@@ -23,6 +24,7 @@ public final class NamespacedTestTarget implements TestTarget {
 
   /** Removes what crashed runs have left, and returns a test target that closes the client. */
   public static TestTarget open(KubernetesClient client, Target<?> target, TestRun run) {
+    ApiServerContact.require(client);
     TestNamespaces namespaces = new TestNamespaces(client, run);
     namespaces.sweep();
     return new NamespacedTestTarget(client, target, namespaces);

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -61,7 +62,10 @@ class ApplierTest {
 
   private static Applier applier(boolean force) {
     return new Applier(
-        API.client(), requests, new ProgressTracker(Duration.ofSeconds(20), progress -> {}), force);
+        API.client(),
+        requests,
+        new ProgressTracker(Deadline.exact(Duration.ofSeconds(20)), progress -> {}),
+        force);
   }
 
   private static Map<HasMetadata, Change> changes(HasMetadata... wanted) {

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -58,7 +59,7 @@ class VolumeExpansionTest {
     statefulSet().rolling().restart();
 
     try (RequestExecutor requests = new RequestExecutor()) {
-      ProgressTracker tracker = new ProgressTracker(LIMIT, progress -> {});
+      ProgressTracker tracker = new ProgressTracker(Deadline.exact(LIMIT), progress -> {});
       Applier applier = new Applier(client, requests, tracker, false);
       ServerVersion version = ServerVersion.of(client.getKubernetesVersion().getGitVersion());
       Manifests larger = KubernetesTarget.of(client).manifests(spec("2Gi", "2"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.ApplyException;
@@ -41,7 +42,7 @@ class ClusterDeployerTest {
   }
 
   private static TargetContext context() {
-    return TargetContext.of(TargetOptions.of(API.client(), LIMIT, progress -> {}));
+    return TargetContext.of(TargetOptions.of(API.client(), Timeout.exact(LIMIT), progress -> {}));
   }
 
   private static void apply(ClusterSpec spec) {

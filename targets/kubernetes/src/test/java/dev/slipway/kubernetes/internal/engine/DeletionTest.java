@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
@@ -227,7 +228,7 @@ class DeletionTest {
   }
 
   private TargetContext context(Duration limit) {
-    return TargetContext.of(TargetOptions.of(API.client(), limit, this::addMessage));
+    return TargetContext.of(TargetOptions.of(API.client(), Timeout.exact(limit), this::addMessage));
   }
 
   private void addMessage(Progress progress) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.StubApiServer;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -87,7 +88,7 @@ class DryRunTest {
     return new Applier(
         server.client(),
         requests,
-        new ProgressTracker(Duration.ofSeconds(20), progress -> {}),
+        new ProgressTracker(Deadline.exact(Duration.ofSeconds(20)), progress -> {}),
         false);
   }
 

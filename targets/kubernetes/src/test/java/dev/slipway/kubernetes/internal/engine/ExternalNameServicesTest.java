@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -111,7 +112,7 @@ class ExternalNameServicesTest {
         new Applier(
             API.client(),
             requests,
-            new ProgressTracker(Duration.ofSeconds(20), progress -> {}),
+            new ProgressTracker(Deadline.exact(Duration.ofSeconds(20)), progress -> {}),
             false);
     Map<String, String> labels = Ownership.aliases("orders", "home");
     HasMetadata inExistingNamespace = service("shop", "old-kafka", labels);

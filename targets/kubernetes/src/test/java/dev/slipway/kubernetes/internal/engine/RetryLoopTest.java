@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -51,18 +53,22 @@ class RetryLoopTest {
             () ->
                 RetryLoop.of(
                     new ProgressTracker(
-                        Duration.ofMillis(400), progress -> messages.add(progress.message())),
+                        Deadline.exact(Duration.ofMillis(400)),
+                        progress -> messages.add(progress.message())),
                     () -> {
                       throw apiError("busy " + attempts.incrementAndGet(), 503);
                     }));
 
-    assertThat(last).hasMessage("busy " + attempts);
+    assertThat(last)
+        .isInstanceOfSatisfying(
+            ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.API_SERVER_ERROR))
+        .hasMessageContaining("busy " + attempts);
     assertThat(messages).hasSize(attempts.get() - 1);
   }
 
   private String runWithin(Duration limit) {
     return RetryLoop.of(
-        new ProgressTracker(limit, progress -> messages.add(progress.message())),
+        new ProgressTracker(Deadline.exact(limit), progress -> messages.add(progress.message())),
         () -> {
           RuntimeException failure = failures.poll();
           if (failure != null) {

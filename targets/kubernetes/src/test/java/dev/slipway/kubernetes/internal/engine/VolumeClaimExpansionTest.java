@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.StubApiServer;
 import dev.slipway.kubernetes.internal.apply.Applier;
@@ -89,7 +90,8 @@ class VolumeClaimExpansionTest {
     dryRun();
     try (RequestExecutor threads = new RequestExecutor()) {
       KubernetesClient client = server.client();
-      ProgressTracker tracker = new ProgressTracker(Duration.ofSeconds(30), progress -> {});
+      ProgressTracker tracker =
+          new ProgressTracker(Deadline.exact(Duration.ofSeconds(30)), progress -> {});
       EXPANSION.run(client, new Applier(client, threads, tracker, false), tracker);
     }
 

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;
@@ -30,7 +31,8 @@ class WaitingForBrokersTest {
   @Test
   void retriesUntilBrokersRespond() {
     Iterator<Boolean> unavailable = List.of(true, true, false).iterator();
-    ProgressTracker longTracker = new ProgressTracker(Duration.ofHours(1), progress -> {});
+    ProgressTracker longTracker =
+        new ProgressTracker(Deadline.exact(Duration.ofHours(1)), progress -> {});
 
     assertThat(longTracker.<String>whenBrokersRespond("await", () -> respond(unavailable.next())))
         .isEqualTo("response");
@@ -47,6 +49,6 @@ class WaitingForBrokersTest {
   }
 
   private static ProgressTracker shortTracker() {
-    return new ProgressTracker(Duration.ofMillis(100), progress -> {});
+    return new ProgressTracker(Deadline.exact(Duration.ofMillis(100)), progress -> {});
   }
 }

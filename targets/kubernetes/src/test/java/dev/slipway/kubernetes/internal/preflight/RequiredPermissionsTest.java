@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.change.Progress;
@@ -143,7 +144,8 @@ class RequiredPermissionsTest {
   }
 
   private static TargetContext context(KubernetesClient client, Consumer<Progress> progress) {
-    return TargetContext.of(TargetOptions.of(client, Duration.ofMinutes(10), progress));
+    return TargetContext.of(
+        TargetOptions.of(client, Timeout.exact(Duration.ofMinutes(10)), progress));
   }
 
   private static ClusterSpec spec(String name) {

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class RestartPolicyTest {
   void retriesUntilControllerIsKnown() {
     try (RestartPolicy policy =
         new BrokerRestartPolicy(new FailingClusterAdmin(2, REQUEST_FAILED))) {
-      assertThat(policy.last(messages::add)).isEqualTo(7);
+      assertThat(last(policy, messages::add)).isEqualTo(7);
     }
     assertThat(messages).containsExactly(REQUEST_FAILED, REQUEST_FAILED);
   }
@@ -39,7 +40,7 @@ class RestartPolicyTest {
   void failsWithoutResponseFromBrokers() {
     try (RestartPolicy policy =
         new BrokerRestartPolicy(new FailingClusterAdmin(9, REQUEST_FAILED))) {
-      assertThatThrownBy(() -> policy.last(RestartPolicyTest::giveUp)).hasMessage(REQUEST_FAILED);
+      assertThatThrownBy(() -> last(policy, RestartPolicyTest::giveUp)).hasMessage(REQUEST_FAILED);
     }
   }
 
@@ -62,7 +63,7 @@ class RestartPolicyTest {
             new ZooKeeperQuorumStatus(OptionalInt.of(1), unavailable),
             new ZooKeeperQuorumStatus(OptionalInt.empty(), Map.of()),
             new ZooKeeperQuorumStatus(OptionalInt.of(2), Map.of()))) {
-      assertThat(policy.last(messages::add)).isEqualTo(2);
+      assertThat(last(policy, messages::add)).isEqualTo(2);
     }
     assertThat(messages)
         .containsExactly(
@@ -75,7 +76,7 @@ class RestartPolicyTest {
     ZooKeeperQuorumStatus broken =
         new ZooKeeperQuorumStatus(OptionalInt.of(1), Map.of("zk-2", "it does not respond"));
     try (RestartPolicy policy = zooKeeperPolicy(2, broken)) {
-      assertThatThrownBy(() -> policy.last(RestartPolicyTest::giveUp))
+      assertThatThrownBy(() -> last(policy, RestartPolicyTest::giveUp))
           .hasMessageContaining("zk-2=it does not respond");
     }
   }
@@ -104,7 +105,7 @@ class RestartPolicyTest {
                 new ControllerLook(OptionalInt.of(2), List.of(1), List.of(), List.of(), Map.of()),
                 new ControllerLook(OptionalInt.of(2), List.of(), List.of(), List.of(), Map.of())));
     try (RestartPolicy policy = new ControllerRestartPolicy(remaining::pop)) {
-      assertThat(policy.last(messages::add)).isEqualTo(2);
+      assertThat(last(policy, messages::add)).isEqualTo(2);
       assertThat(policy.whyNotNow(BROKER)).contains("controllers [1] have not caught up with 2");
       assertThat(policy.whyNotNow(BROKER)).isEmpty();
     }
@@ -115,8 +116,17 @@ class RestartPolicyTest {
   @Test
   void acceptsSingleServerWithoutLeader() {
     try (RestartPolicy policy = zooKeeperPolicy(1)) {
-      assertThat(policy.last(RestartPolicyTest::giveUp)).isEqualTo(1);
+      assertThat(last(policy, RestartPolicyTest::giveUp)).isEqualTo(1);
     }
+  }
+
+  /** Requests the last node until it is known, and passes on each reason why it isn't. */
+  private static int last(RestartPolicy policy, Consumer<String> unknown) {
+    RestartPolicy.Last last = policy.last();
+    for (; last.id().isEmpty(); last = policy.last()) {
+      unknown.accept(last.whyUnknown());
+    }
+    return last.id().getAsInt();
   }
 
   private static RestartPolicy zooKeeperPolicy(int servers, ZooKeeperQuorumStatus... statuses) {

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.Endpoint;
@@ -85,7 +86,7 @@ class SequentialRestartTest {
   }
 
   private static ProgressTracker tracker(Duration limit) {
-    return new ProgressTracker(limit, progress -> {});
+    return new ProgressTracker(Deadline.exact(limit), progress -> {});
   }
 
   private static NodePlan broker(int id) {

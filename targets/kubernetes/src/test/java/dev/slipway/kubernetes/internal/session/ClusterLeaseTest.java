@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -29,11 +30,11 @@ class ClusterLeaseTest {
   }
 
   private static ProgressTracker shortTracker() {
-    return new ProgressTracker(LIMIT, progress -> {});
+    return new ProgressTracker(Deadline.exact(LIMIT), progress -> {});
   }
 
   private static ProgressTracker longTracker() {
-    return new ProgressTracker(Duration.ofMinutes(1), progress -> {});
+    return new ProgressTracker(Deadline.exact(Duration.ofMinutes(1)), progress -> {});
   }
 
   /** Creates a Lease of another holder whose clock is ahead by a duration. */
@@ -76,7 +77,7 @@ class ClusterLeaseTest {
     ClusterLease other = lease("alive", "delete");
     ProgressTracker renewing =
         new ProgressTracker(
-            Duration.ofMinutes(1),
+            Deadline.exact(Duration.ofMinutes(1)),
             waiting ->
                 API.client()
                     .leases()
@@ -204,7 +205,8 @@ class ClusterLeaseTest {
       next.awaitOthers(longTracker());
       assertThat(next.isAbandoned()).isTrue();
       List<String> messages = new ArrayList<>();
-      next.takeInTurn(new ProgressTracker(LIMIT, progress -> messages.add(progress.message())));
+      next.takeInTurn(
+          new ProgressTracker(Deadline.exact(LIMIT), progress -> messages.add(progress.message())));
       assertThat(messages)
           .endsWith("an interrupted change did not complete: apply objects; restart brokers");
       assertThat(steps("killed")).isEqualTo("apply objects; restart brokers");

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class ProgressTrackerTest {
 
   @Test
   void acceptsLongestTimeLimit() {
-    ProgressTracker tracker = new ProgressTracker(LONGEST, progress -> {});
+    ProgressTracker tracker = new ProgressTracker(Deadline.exact(LONGEST), progress -> {});
 
     assertThat(tracker.left().toMillis()).isPositive();
     assertThat(tracker.left().toNanos()).isPositive();
@@ -19,7 +20,8 @@ class ProgressTrackerTest {
 
   @Test
   void expiresAfterNanosecond() {
-    ProgressTracker tracker = new ProgressTracker(Duration.ofNanos(1), progress -> {});
+    ProgressTracker tracker =
+        new ProgressTracker(Deadline.exact(Duration.ofNanos(1)), progress -> {});
     long begin = System.nanoTime();
     while (System.nanoTime() - begin < 2) {
       Thread.onSpinWait();

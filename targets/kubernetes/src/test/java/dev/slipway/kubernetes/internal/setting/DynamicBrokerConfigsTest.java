@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
@@ -69,7 +70,7 @@ class DynamicBrokerConfigsTest {
 
   private static DynamicBrokerConfigs dynamicConfigs(FakeBrokers brokers) {
     return new DynamicBrokerConfigs(
-        PLAN, brokers, new ProgressTracker(Duration.ofSeconds(20), progress -> {}));
+        PLAN, brokers, new ProgressTracker(Deadline.exact(Duration.ofSeconds(20)), progress -> {}));
   }
 
   /** Brokers that accept at most twice their number of threads. The first one gets the request. */

@@ -2,10 +2,10 @@ package dev.slipway.node.internal.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.node.internal.line.Line;
 import dev.slipway.node.internal.line.Reason;
-import dev.slipway.node.internal.time.Deadline;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -17,9 +17,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
@@ -40,8 +40,6 @@ public final class AdminCommands {
   /** The system property with the folder of the cluster that this JVM hosts. */
   public static final String FOLDER = "slipway.node.folder";
 
-  private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
-
   private static final int RECORDS_IN_REQUEST = 1_000;
   private static final int MOST_PROBLEMS = 10;
 
@@ -49,28 +47,31 @@ public final class AdminCommands {
 
   /** Waits until the cluster has a controller, and at least so many brokers are registered. */
   public static void awaitBrokers(String bootstrap, int count, Duration timeout)
-      throws InterruptedException, TimeoutException {
-    Deadline deadline = Deadline.in(timeout);
-    String seen = "no response from a broker";
+      throws TimeoutException {
+    Deadline deadline = Deadline.exact(timeout);
     try (Admin admin = admin(bootstrap, timeout)) {
-      while (deadline.nanosLeft() > 0) {
-        try {
-          DescribeClusterResult cluster = admin.describeCluster();
-          Collection<Node> brokers =
-              cluster.nodes().get(deadline.nanosLeft(), TimeUnit.NANOSECONDS);
-          Node controller = cluster.controller().get();
-          if (brokers.size() >= count && controller != null && !controller.isEmpty()) {
-            return;
-          }
-          seen = "%d registered: %s, controller: %s".formatted(brokers.size(), brokers, controller);
-        } catch (ExecutionException | TimeoutException e) {
-          seen = Reason.of(e);
-        }
-        deadline.sleep(CHECK_INTERVAL);
+      Optional<String> seen =
+          deadline.check(() -> whyNotRegistered(admin, count, deadline), Optional::isEmpty);
+      if (seen.isPresent()) {
+        throw new TimeoutException(
+            "brokers: fewer than %d registered within %s (%s)"
+                .formatted(count, timeout, seen.get()));
       }
     }
-    throw new TimeoutException(
-        "brokers: fewer than %d registered within %s (%s)".formatted(count, timeout, seen));
+  }
+
+  private static Optional<String> whyNotRegistered(Admin admin, int count, Deadline deadline) {
+    try {
+      DescribeClusterResult cluster = admin.describeCluster();
+      Collection<Node> brokers = deadline.await(cluster.nodes());
+      Node controller = deadline.await(cluster.controller());
+      return brokers.size() >= count && controller != null && !controller.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              "%d registered: %s, controller: %s".formatted(brokers.size(), brokers, controller));
+    } catch (ExecutionException | TimeoutException e) {
+      return Optional.of(Reason.of(e));
+    }
   }
 
   /**
@@ -79,18 +80,18 @@ public final class AdminCommands {
    * settings. An existing topic is accepted if it has the same number of partitions.
    */
   public static void createTopics(String bootstrap, Path file, Duration timeout)
-      throws IOException, InterruptedException, ExecutionException, TimeoutException {
+      throws IOException, ExecutionException, TimeoutException {
     List<NewTopic> topics = topics(file);
     try (Admin admin = admin(bootstrap, timeout)) {
-      Deadline deadline = Deadline.in(timeout);
+      Deadline deadline = Deadline.exact(timeout);
       List<String> problems = new ArrayList<>();
       for (List<NewTopic> batch : batches(topics)) {
-        create(admin, batch, deadline, timeout, problems);
+        create(admin, batch, deadline, problems);
       }
       if (!problems.isEmpty()) {
         throw new RequestRefusedException(named(problems));
       }
-      awaitLeaders(admin, topics, timeout);
+      awaitLeaders(admin, topics, deadline);
     }
   }
 
@@ -101,15 +102,15 @@ public final class AdminCommands {
    * client repeats it while a broker does not have the topic yet. A request for offsets fails in
    * that case (KAFKA-15425).
    */
-  private static void awaitLeaders(Admin admin, List<NewTopic> topics, Duration timeout)
-      throws InterruptedException, ExecutionException, TimeoutException {
+  private static void awaitLeaders(Admin admin, List<NewTopic> topics, Deadline deadline)
+      throws ExecutionException, TimeoutException {
     List<TopicPartition> partitions = new ArrayList<>();
     for (NewTopic topic : topics) {
       for (int number = 0; number < topic.numPartitions(); number++) {
         partitions.add(new TopicPartition(topic.name(), number));
       }
     }
-    admin.describeProducers(partitions).all().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    deadline.await(admin.describeProducers(partitions).all());
   }
 
   /**
@@ -117,41 +118,40 @@ public final class AdminCommands {
    * since a busy controller of a cluster with ZooKeeper responds with a timeout while it goes on.
    */
   private static void create(
-      Admin admin,
-      List<NewTopic> topics,
-      Deadline deadline,
-      Duration timeout,
-      List<String> problems)
-      throws InterruptedException, ExecutionException, TimeoutException {
+      Admin admin, List<NewTopic> topics, Deadline deadline, List<String> problems)
+      throws ExecutionException, TimeoutException {
     List<NewTopic> missing = new ArrayList<>(topics);
-    while (!missing.isEmpty()) {
-      Map<String, KafkaFuture<Void>> responses = admin.createTopics(missing).values();
-      List<NewTopic> again = new ArrayList<>();
-      List<String> reasons = new ArrayList<>();
-      for (NewTopic topic : missing) {
-        try {
-          requireNonNull(responses.get(topic.name()))
-              .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-          String reason = "topic '%s': %s".formatted(topic.name(), Reason.of(e));
-          if (e.getCause() instanceof TopicExistsException) {
-            checkPartitions(admin, topic, timeout, problems);
-          } else if (e.getCause() instanceof RetriableException) {
-            again.add(topic);
-            reasons.add(reason);
-          } else {
-            problems.add(reason);
-          }
-        }
-      }
-      if (!again.isEmpty()) {
-        if (deadline.nanosLeft() <= 0) {
-          throw new IllegalStateException(named(reasons));
-        }
-        deadline.sleep(CHECK_INTERVAL);
-      }
-      missing = again;
+    List<String> reasons =
+        deadline.pollRequest(() -> createOnce(admin, missing, deadline, problems), List::isEmpty);
+    if (!reasons.isEmpty()) {
+      throw new IllegalStateException(named(reasons));
     }
+  }
+
+  /** Leaves the topics in the list whose request is to be repeated, and returns the reasons. */
+  private static List<String> createOnce(
+      Admin admin, List<NewTopic> missing, Deadline deadline, List<String> problems)
+      throws ExecutionException, TimeoutException {
+    List<NewTopic> requested = List.copyOf(missing);
+    Map<String, KafkaFuture<Void>> responses = admin.createTopics(requested).values();
+    missing.clear();
+    List<String> reasons = new ArrayList<>();
+    for (NewTopic topic : requested) {
+      try {
+        deadline.await(requireNonNull(responses.get(topic.name())));
+      } catch (ExecutionException e) {
+        String reason = "topic '%s': %s".formatted(topic.name(), Reason.of(e));
+        if (e.getCause() instanceof TopicExistsException) {
+          checkPartitions(admin, topic, deadline, problems);
+        } else if (e.getCause() instanceof RetriableException) {
+          missing.add(topic);
+          reasons.add(reason);
+        } else {
+          problems.add(reason);
+        }
+      }
+    }
+    return reasons;
   }
 
   private static String named(List<String> problems) {
@@ -192,9 +192,9 @@ public final class AdminCommands {
   }
 
   private static void checkPartitions(
-      Admin admin, NewTopic wanted, Duration timeout, List<String> problems)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    int partitions = served(admin, wanted.name(), timeout).size();
+      Admin admin, NewTopic wanted, Deadline deadline, List<String> problems)
+      throws ExecutionException, TimeoutException {
+    int partitions = served(admin, wanted.name(), deadline).size();
     if (partitions != wanted.numPartitions()) {
       problems.add(
           "topic '%s' exists with %d partitions (expected: %d); delete it, or set %d"
@@ -206,40 +206,29 @@ public final class AdminCommands {
    * Waits until each partition of an existing topic has a leader, and returns the partitions.
    * Restarted brokers need some time until they have the metadata of their partitions.
    */
-  private static List<TopicPartitionInfo> served(Admin admin, String topic, Duration timeout)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    Deadline deadline = Deadline.in(timeout);
-    String seen = "nothing";
-    while (deadline.nanosLeft() > 0) {
-      try {
-        List<TopicPartitionInfo> partitions =
-            admin
-                .describeTopics(List.of(topic))
-                .allTopicNames()
-                .get()
-                .values()
-                .iterator()
-                .next()
+  private static List<TopicPartitionInfo> served(Admin admin, String topic, Deadline deadline)
+      throws ExecutionException, TimeoutException {
+    Deadline.Request<List<TopicPartitionInfo>> describe =
+        () ->
+            requireNonNull(
+                    deadline.await(admin.describeTopics(List.of(topic)).allTopicNames()).get(topic))
                 .partitions();
-        if (partitions.stream().allMatch(AdminCommands::hasLeader)) {
-          return partitions;
-        }
-        seen = partitions.toString();
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-          throw e;
-        }
-        seen = "a broker without its metadata";
-      }
-      deadline.sleep(CHECK_INTERVAL);
+    List<TopicPartitionInfo> partitions =
+        deadline.pollRequest(
+            () ->
+                deadline.retryRequest(describe, UnknownTopicOrPartitionException.class::isInstance),
+            AdminCommands::haveLeaders);
+    if (!haveLeaders(partitions)) {
+      throw new TimeoutException(
+          "topic '%s': not served within %s, last seen: %s".formatted(topic, deadline, partitions));
     }
-    throw new TimeoutException(
-        "topic '%s': not served within %s, last seen: %s".formatted(topic, timeout, seen));
+    return partitions;
   }
 
-  private static boolean hasLeader(TopicPartitionInfo partition) {
-    Node leader = partition.leader();
-    return leader != null && !leader.isEmpty();
+  private static boolean haveLeaders(List<TopicPartitionInfo> partitions) {
+    return partitions.stream()
+        .map(TopicPartitionInfo::leader)
+        .allMatch(leader -> leader != null && !leader.isEmpty());
   }
 
   static Admin admin(String bootstrap, Duration timeout) {

@@ -2,8 +2,9 @@ package dev.slipway.node.internal.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.node.internal.line.Reason;
-import dev.slipway.node.internal.time.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -87,7 +87,7 @@ public final class ClusterReset implements AutoCloseable {
     this.topicsFile = topicsFile;
     this.zookeeper = zookeeper;
     this.brokers = brokers;
-    this.admin = AdminCommands.admin(bootstrap, LIMIT);
+    this.admin = AdminCommands.admin(bootstrap, Deadline.adaptive(LIMIT).mostLeft());
     try {
       this.before = traits();
     } catch (Exception e) {
@@ -256,7 +256,7 @@ public final class ClusterReset implements AutoCloseable {
       awaitGone(unwanted, ids);
     }
     if (unused.size() < own.size()) {
-      AdminCommands.createTopics(bootstrap, topicsFile, LIMIT);
+      AdminCommands.createTopics(bootstrap, topicsFile, Timeout.adaptive(LIMIT).atPresentLoad());
       await(
           "all brokers have the metadata of " + own.keySet(),
           () -> own.keySet().stream().allMatch(brokers::allBrokersHave));
@@ -359,8 +359,8 @@ public final class ClusterReset implements AutoCloseable {
         });
   }
 
-  static void await(String state, Deadline.Condition<Exception> condition) throws Exception {
-    if (!Deadline.in(LIMIT).await(CHECK_INTERVAL, condition)) {
+  static void await(String state, Deadline.Attempt<Boolean, Exception> condition) throws Exception {
+    if (!Deadline.adaptive(LIMIT).until(CHECK_INTERVAL, condition)) {
       throw new TimeoutException("not reached within %s: %s".formatted(LIMIT, state));
     }
   }
@@ -387,8 +387,7 @@ public final class ClusterReset implements AutoCloseable {
     admin.close();
   }
 
-  static <T> T got(KafkaFuture<T> future)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    return future.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+  static <T> T got(KafkaFuture<T> future) throws ExecutionException, TimeoutException {
+    return Deadline.adaptive(LIMIT).await(future);
   }
 }

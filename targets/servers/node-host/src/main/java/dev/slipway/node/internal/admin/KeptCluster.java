@@ -1,7 +1,7 @@
 package dev.slipway.node.internal.admin;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.replica.PartitionReplicas;
-import dev.slipway.node.internal.time.Deadline;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,11 +34,11 @@ public final class KeptCluster implements AutoCloseable {
     this.client = AdminCommands.admin(bootstrap, timeout);
     this.admin = new KafkaAdmin(client);
     this.timeout = timeout;
-    this.deadline = Deadline.in(timeout);
+    this.deadline = Deadline.exact(timeout);
   }
 
   /** Returns the names of all topics when the leaders of their partitions respond. */
-  public String[] awaitLeaders() throws InterruptedException, ExecutionException, TimeoutException {
+  public String[] awaitLeaders() throws ExecutionException, TimeoutException {
     return new PartitionAwaiter(client, deadline).awaitLeaders();
   }
 
@@ -47,7 +47,7 @@ public final class KeptCluster implements AutoCloseable {
    * number, the ids of the brokers, separated by commas, and whether the topic has a minimum of
    * replicas in sync of its own.
    */
-  public String[] listReplicas() throws InterruptedException, ExecutionException, TimeoutException {
+  public String[] listReplicas() throws ExecutionException, TimeoutException {
     new PartitionAwaiter(client, deadline).topics();
     Set<String> withOwnMinimum = admin.replicas().withOwnMinimum();
     return admin.replicas().partitions().stream()
@@ -96,14 +96,12 @@ public final class KeptCluster implements AutoCloseable {
    * @throws TimeoutException if a node refuses the new levels until the time limit; restarted nodes
    *     support only the levels of their last start until they are registered
    */
-  public void upgradeFeatures() throws InterruptedException, TimeoutException {
-    for (Optional<String> refused = raiseFeatures();
-        refused.isPresent();
-        refused = raiseFeatures()) {
-      if (!deadline.sleep(CHECK_INTERVAL)) {
-        throw new TimeoutException(
-            "features: not upgraded within %s (%s)".formatted(timeout, refused.get()));
-      }
+  public void upgradeFeatures() throws TimeoutException {
+    Optional<String> refused =
+        deadline.poll(CHECK_INTERVAL, this::raiseFeatures, Optional::isEmpty);
+    if (refused.isPresent()) {
+      throw new TimeoutException(
+          "features: not upgraded within %s (%s)".formatted(timeout, refused.get()));
     }
   }
 
@@ -115,13 +113,12 @@ public final class KeptCluster implements AutoCloseable {
    * Changes a setting of all brokers, unless all have that value. Returns when each of them uses
    * it.
    */
-  public void configureBrokers(String name, String value)
-      throws InterruptedException, TimeoutException {
+  public void configureBrokers(String name, String value) throws TimeoutException {
     if (brokersWithout(name, value).isEmpty()) {
       return;
     }
     admin.changeAll(Map.of(name, Optional.of(value)), timeout);
-    if (!deadline.await(CHECK_INTERVAL, () -> brokersWithout(name, value).isEmpty())) {
+    if (!deadline.until(CHECK_INTERVAL, () -> brokersWithout(name, value).isEmpty())) {
       throw new TimeoutException(
           "setting '%s': not %s on the brokers %s within %s"
               .formatted(name, value, brokersWithout(name, value), timeout));

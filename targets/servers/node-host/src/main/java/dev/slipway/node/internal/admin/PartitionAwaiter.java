@@ -1,13 +1,11 @@
 package dev.slipway.node.internal.admin;
 
-import dev.slipway.node.internal.time.Deadline;
+import dev.slipway.core.internal.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +14,6 @@ import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
@@ -24,7 +21,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Waits for the partitions of a data folder that an earlier cluster has used. */
 final class PartitionAwaiter {
-  private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
   /**
    * The time limit for the descriptions of all stored partitions. It is needed because brokers
@@ -45,67 +41,62 @@ final class PartitionAwaiter {
    * Partitions without a running replica in sync aren't awaited, since only their users can repair
    * them.
    */
-  String[] awaitLeaders() throws InterruptedException, ExecutionException, TimeoutException {
+  String[] awaitLeaders() throws ExecutionException, TimeoutException {
     DescribeProducersOptions attempt =
         new DescribeProducersOptions().timeoutMs((int) DESCRIPTIONS.toMillis());
-    while (true) {
-      List<TopicPartition> partitions =
-          topics().stream()
-              .flatMap(
-                  topic ->
-                      topic.partitions().stream()
-                          .filter(
-                              partition ->
-                                  partition.isr().stream().anyMatch(broker -> !broker.isEmpty()))
-                          .map(
-                              partition -> new TopicPartition(topic.name(), partition.partition())))
-              .toList();
-      try {
-        answer(admin.describeProducers(partitions, attempt).all());
-        return partitions.stream().map(TopicPartition::topic).distinct().toArray(String[]::new);
-      } catch (ExecutionException e) {
+    return deadline.retryRequest(
+        () -> {
+          List<TopicPartition> partitions =
+              topics().stream()
+                  .flatMap(
+                      topic ->
+                          topic.partitions().stream()
+                              .filter(
+                                  partition ->
+                                      partition.isr().stream()
+                                          .anyMatch(broker -> !broker.isEmpty()))
+                              .map(
+                                  partition ->
+                                      new TopicPartition(topic.name(), partition.partition())))
+                  .toList();
+          deadline.await(admin.describeProducers(partitions, attempt).all());
+          return partitions.stream().map(TopicPartition::topic).distinct().toArray(String[]::new);
+        },
         // A topic may have been deleted meanwhile.
-        if (!(e.getCause() instanceof RetriableException) || !deadline.sleep(CHECK_INTERVAL)) {
-          throw e;
-        }
-      }
-    }
+        RetriableException.class::isInstance);
   }
 
   /**
    * Returns the descriptions of all topics. They are requested repeatedly, since the metadata of
    * brokers that have just started may lack partitions that they store.
    */
-  Collection<TopicDescription> topics()
-      throws InterruptedException, ExecutionException, TimeoutException {
+  Collection<TopicDescription> topics() throws ExecutionException, TimeoutException {
     Set<TopicPartition> stored = stored();
-    Deadline descriptions = Deadline.in(DESCRIPTIONS);
-    while (true) {
-      Collection<TopicDescription> topics = described();
-      Set<TopicPartition> missing = new HashSet<>(stored);
-      topics.forEach(topic -> partitions(topic).forEach(missing::remove));
-      if (missing.isEmpty() || !descriptions.sleep(CHECK_INTERVAL)) {
-        return topics;
-      }
-    }
+    return Deadline.adaptive(DESCRIPTIONS)
+        .pollRequest(
+            this::described,
+            topics ->
+                topics.stream()
+                    .flatMap(PartitionAwaiter::partitions)
+                    .collect(Collectors.toSet())
+                    .containsAll(stored));
   }
 
-  private Set<TopicPartition> stored()
-      throws InterruptedException, ExecutionException, TimeoutException {
-    List<Integer> brokers = answer(admin.describeCluster().nodes()).stream().map(Node::id).toList();
-    return answer(admin.describeLogDirs(brokers).allDescriptions()).values().stream()
+  private Set<TopicPartition> stored() throws ExecutionException, TimeoutException {
+    List<Integer> brokers =
+        deadline.await(admin.describeCluster().nodes()).stream().map(Node::id).toList();
+    return deadline.await(admin.describeLogDirs(brokers).allDescriptions()).values().stream()
         .flatMap(folders -> folders.values().stream())
         .map(LogDirDescription::replicaInfos)
         .flatMap(replicas -> replicas.keySet().stream())
         .collect(Collectors.toSet());
   }
 
-  private Collection<TopicDescription> described()
-      throws InterruptedException, ExecutionException, TimeoutException {
+  private Collection<TopicDescription> described() throws ExecutionException, TimeoutException {
     Set<String> names =
-        answer(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        deadline.await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
     try {
-      return answer(admin.describeTopics(names).allTopicNames()).values();
+      return deadline.await(admin.describeTopics(names).allTopicNames()).values();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof UnknownTopicOrPartitionException) {
         return List.of();
@@ -117,10 +108,5 @@ final class PartitionAwaiter {
   private static Stream<TopicPartition> partitions(TopicDescription topic) {
     return topic.partitions().stream()
         .map(partition -> new TopicPartition(topic.name(), partition.partition()));
-  }
-
-  private <T> T answer(KafkaFuture<T> future)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    return future.get(deadline.nanosLeft(), TimeUnit.NANOSECONDS);
   }
 }

@@ -1,5 +1,7 @@
 package dev.slipway.node.internal.reuse;
 
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.node.internal.line.FailureBroadcaster;
 import dev.slipway.node.internal.line.Request;
 import java.io.IOException;
@@ -47,7 +49,7 @@ public final class ReuseServer {
   private final Optional<Object> address;
   private final Set<ClientConnection> connections = new HashSet<>();
   private boolean isClaimed;
-  private long emptySince = System.nanoTime();
+  private Stopwatch emptySince = Stopwatch.start();
 
   /**
    * The settings of the server.
@@ -131,14 +133,10 @@ public final class ReuseServer {
   }
 
   private void watch() {
-    try {
-      while (true) {
-        Thread.sleep(CHECK_INTERVAL.toMillis());
-        checkIdle();
-      }
-    } catch (InterruptedException e) {
-      end("interrupted");
+    while (Deadline.delay(CHECK_INTERVAL)) {
+      checkIdle();
     }
+    end("interrupted");
   }
 
   private synchronized void checkIdle() {
@@ -155,7 +153,7 @@ public final class ReuseServer {
     if (!isAddressed()) {
       return Optional.of("its socket was deleted");
     }
-    if (Duration.ofNanos(System.nanoTime() - emptySince).compareTo(terms.patience()) > 0) {
+    if (emptySince.elapsed().compareTo(terms.patience()) > 0) {
       return Optional.of("it was not used for " + terms.patience());
     }
     return Memory.isShort() ? Optional.of("this computer is low on memory") : Optional.empty();
@@ -239,18 +237,18 @@ public final class ReuseServer {
       // Clients of a former user may have continued after it had disconnected.
       reset();
     }
-    long limit = System.nanoTime() + REPAIR.toNanos();
+    Deadline limit = Deadline.adaptive(REPAIR);
     for (Optional<String> damage = callbacks.damage();
         damage.isPresent();
         damage = callbacks.damage()) {
       if (connections.isEmpty()) {
         end(damage.get());
       }
-      if (System.nanoTime() > limit) {
+      if (limit.passed()) {
         request.failed(
             new IllegalStateException(
                 "the cluster is used by another run, and %s (expected: started again within %s)"
-                    .formatted(damage.get(), REPAIR)));
+                    .formatted(damage.get(), limit)));
         return;
       }
       wait(CHECK_INTERVAL.toMillis());
@@ -281,7 +279,7 @@ public final class ReuseServer {
       end("the run that had claimed it has ended");
     }
     reset();
-    emptySince = System.nanoTime();
+    emptySince = Stopwatch.start();
   }
 
   /**

@@ -1,0 +1,33 @@
+package dev.slipway.embedded.internal.process;
+
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.problem.NotReadyException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/** Reports the requests to a child JVM that fail or have no response in time. */
+public final class ChildResponse {
+  private ChildResponse() {}
+
+  /**
+   * Waits until a future has completed.
+   *
+   * @param what the operation, for the message
+   * @throws NotReadyException if it fails, takes too long, or this thread is interrupted
+   */
+  public static void await(String what, CompletableFuture<?> future, Deadline deadline) {
+    try {
+      deadline.await(future);
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw new NotReadyException(
+          what + (cause instanceof InterruptedException ? ": interrupted" : ": failed"),
+          cause instanceof NodeFailure failure ? List.of(failure.reported()) : List.of(),
+          cause);
+    } catch (TimeoutException e) {
+      throw new NotReadyException(what + ": not done within " + deadline, List.of(), e);
+    }
+  }
+}

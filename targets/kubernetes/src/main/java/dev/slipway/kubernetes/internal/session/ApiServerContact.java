@@ -1,0 +1,83 @@
+package dev.slipway.kubernetes.internal.session;
+
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.utils.URLUtils;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The first request of an operation. Later requests are repeated for minutes, since an API server
+ * can restart. One that has never responded more likely has a wrong address.
+ */
+public final class ApiServerContact {
+  private static final Duration LIMIT = Duration.ofSeconds(7);
+
+  private ApiServerContact() {}
+
+  /**
+   * Waits for a response of the API server, whatever its status.
+   *
+   * @throws ApplyException if there is none within seven seconds
+   */
+  public static void require(KubernetesClient client) {
+    require(client, Deadline.adaptive(LIMIT));
+  }
+
+  static void require(KubernetesClient client, Deadline deadline) {
+    // The retries of the client would hide the cause for 20 s. The copy shares its connections.
+    HttpClient http =
+        client
+            .getHttpClient()
+            .newBuilder()
+            .tag(
+                new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+                    .withRequestRetryBackoffLimit(0)
+                    .build())
+            .build();
+    String address = client.getMasterUrl().toString();
+    try {
+      deadline.retryRequest(() -> request(http, address, deadline), cause -> true);
+    } catch (ExecutionException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new NotReadyException("the wait for the API server was interrupted", List.of(), e);
+      }
+      throw failure(address, ApiServerError.rootCause(e).toString(), e);
+    } catch (TimeoutException e) {
+      throw failure(address, "no response within " + deadline.limit().toSeconds() + " s", e);
+    }
+  }
+
+  private static int request(HttpClient http, String address, Deadline deadline)
+      throws ExecutionException, TimeoutException {
+    CompletableFuture<HttpResponse<String>> response =
+        http.sendAsync(
+            http.newHttpRequestBuilder().uri(URLUtils.join(address, "version")).build(),
+            String.class);
+    try {
+      return deadline.await(response).code();
+    } finally {
+      response.cancel(true);
+    }
+  }
+
+  private static ApplyException failure(String address, String reason, Exception cause) {
+    return new ApplyException(
+        FailureCode.API_SERVER_ERROR,
+        "API server "
+            + address
+            + ": "
+            + reason
+            + " (expected: a response)\n  fix: check the current context of your kubeconfig, and that 'kubectl version' reaches this address",
+        cause);
+  }
+}
