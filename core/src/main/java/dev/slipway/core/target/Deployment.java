@@ -148,7 +148,8 @@ public interface Deployment extends AutoCloseable {
    * Checks that the cluster works: the roles of the ZooKeeper servers or controllers, the
    * registration of the brokers, and replication. It also writes a record to every broker and reads
    * it back, through every listener that can be reached. This takes about a second. A topic with a
-   * reserved name stays on the cluster.
+   * reserved name stays on the cluster. The time limit is 30 seconds, and up to ten times as long
+   * while this machine is overloaded.
    *
    * @throws MissingProviderException if the artifact {@code slipway-verify} is not on the class
    *     path

@@ -189,7 +189,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   /**
-   * Sets the time limit for the start of a cluster. If unspecified, it is two minutes.
+   * Sets the time limit for the start of a cluster. If unspecified, it is two minutes, and up to
+   * ten times as long while the machine is overloaded.
    *
    * @throws IllegalArgumentException if the limit is not positive
    */
