@@ -92,7 +92,8 @@ record ClusterDetacher(ReusedClusterRegistry place, Duration patience, ProcessDe
                 Instant.now(),
                 own.ports(),
                 cluster.nodes().stream().map(EmbeddedNode::hosted).toList(),
-                cluster.client())
+                cluster.client(),
+                !plan.warnings().isEmpty())
             .fields());
     return terms;
   }

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -50,6 +51,7 @@ final class ClusterLauncher {
   private final Optional<Consumer<MetadataStores>> beforeBrokers;
   private final ClusterProxies proxies = new ClusterProxies();
   private boolean startsBrokers = true;
+  private Optional<WarningLog> warnings = Optional.empty();
 
   ClusterLauncher(ClusterSpec spec, EmbeddedOptions options) {
     this(spec, options, Optional.empty());
@@ -62,6 +64,12 @@ final class ClusterLauncher {
     this.spec = spec;
     this.options = options;
     this.limit = ProcessDeadline.of("start", options.limit());
+  }
+
+  /** Logs the warnings of the plan before any process starts. */
+  ClusterLauncher loggingTo(WarningLog log) {
+    warnings = Optional.of(log);
+    return this;
   }
 
   /** Starts only the ZooKeeper servers and the controllers. */
@@ -90,7 +98,10 @@ final class ClusterLauncher {
       List<Integer> chosen = wanted.choose();
       // This comes before any folder is created, so that a specification that can't be planned
       // leaves no files.
-      phases.timed("plan", () -> blueprint.plan(options.data().orElse(Path.of("data")), chosen));
+      ClusterPlan draft =
+          phases.timed(
+              "plan", () -> blueprint.plan(options.data().orElse(Path.of("data")), chosen));
+      warnings.ifPresent(log -> log.log(draft));
       ServerRuntime servers = phases.timed("unpack", () -> joined(unpacking));
       ClusterDirectory folder = reserve(wanted);
       try {

@@ -4,6 +4,7 @@ import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.CheckReturnValue;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Launches clusters on the loopback interface of this machine: real ZooKeeper servers and Kafka
@@ -350,7 +352,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
     return FolderMigration.of(spec, options)
         .filter(folder -> folder.migration().begins())
         .orElseThrow(() -> KraftMigration.nothingToRehearse(spec))
-        .rehearse();
+        .rehearse(warningLog());
   }
 
   private EmbeddedTarget with(Consumer<EmbeddedOptions.Draft> change) {
@@ -375,7 +377,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   @Override
   public EmbeddedDeployment deploy(ClusterSpec spec) {
     return FolderMigration.of(spec, options)
-        .map(FolderMigration::run)
+        .map(migration -> migration.run(warningLog()))
         .orElseGet(
             () ->
                 launch(
@@ -385,8 +387,12 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   private EmbeddedDeployment launch(ClusterSpec spec) {
     boolean isReused = options.reuse().isPresent() && ListenerNeeds.of(spec).namedPorts().isEmpty();
     return isReused
-        ? new ReusedClusterLauncher(spec, options).run()
-        : new ClusterLauncher(spec, options).run().deployment();
+        ? new ReusedClusterLauncher(spec, options, warningLog()).run()
+        : new ClusterLauncher(spec, options).loggingTo(warningLog()).run().deployment();
+  }
+
+  private static WarningLog warningLog() {
+    return new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.migration.Rehearsal;
@@ -8,6 +10,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
@@ -63,7 +66,8 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
   }
 
   /** Runs the remaining phases, and returns the cluster of the last one. */
-  EmbeddedDeployment run() {
+  EmbeddedDeployment run(WarningLog warnings) {
+    logTo(warnings);
     if (migration.begins()) {
       try (EmbeddedDeployment cluster = launch(migration.deployed())) {
         prepare(cluster);
@@ -137,7 +141,8 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
         && failure.failures().stream().allMatch(node -> node.node().startsWith(prefix));
   }
 
-  Rehearsal rehearse() {
+  Rehearsal rehearse(WarningLog warnings) {
+    logTo(warnings);
     ZooKeeperMetadata metadata;
     try (EmbeddedDeployment cluster = launch(migration.deployed())) {
       metadata = cluster.metadata(options.limit()).zookeeper();
@@ -188,14 +193,23 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
   }
 
   private List<Problem> specProblems() {
+    return migration.problems(factsOfResult());
+  }
+
+  /** Logs the warnings of the result. Those of the phases before it aren't the user's to fix. */
+  private void logTo(WarningLog warnings) {
+    ClusterSpec result = migration.result();
+    warnings.log(result.name(), Planner.problems(result, factsOfResult()));
+  }
+
+  private LoopbackFacts factsOfResult() {
     ClusterSpec result = migration.result();
     try (PortReservations ports = PortReservations.open()) {
-      return migration.problems(
-          new EmbeddedPlanner(
-                  result,
-                  options,
-                  ServerBundle.versions(getClass().getClassLoader(), result.kafka().version()))
-              .facts(files.root(), new ClusterPorts(result, ports).choose()));
+      return new EmbeddedPlanner(
+              result,
+              options,
+              ServerBundle.versions(getClass().getClassLoader(), result.kafka().version()))
+          .facts(files.root(), new ClusterPorts(result, ports).choose());
     }
   }
 

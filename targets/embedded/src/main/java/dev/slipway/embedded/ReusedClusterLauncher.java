@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
@@ -33,12 +34,14 @@ final class ReusedClusterLauncher {
 
   private final ClusterSpec spec;
   private final EmbeddedOptions options;
+  private final WarningLog warnings;
   private final EmbeddedPlanner blueprint;
   private final ReusedClusterRegistry place;
   private final StartupTimings phases = new StartupTimings();
 
-  ReusedClusterLauncher(ClusterSpec spec, EmbeddedOptions options) {
+  ReusedClusterLauncher(ClusterSpec spec, EmbeddedOptions options, WarningLog warnings) {
     this.spec = spec;
+    this.warnings = warnings;
     this.options = options;
     ServerVersions versions =
         ServerBundle.versions(ReusedClusterLauncher.class.getClassLoader(), spec.kafka().version());
@@ -136,6 +139,10 @@ final class ReusedClusterLauncher {
       nodes.put(
           node.name(), new EmbeddedNode(node, host, EmbeddedNode.State.RUNNING, options.limit()));
     }
+    // Planning takes a while in a new JVM, so it is left for later if it has nothing to report.
+    if (known.hasWarnings()) {
+      warnings.log(blueprint.plan(known.folder(), known.ports()));
+    }
     LOG.info("Reusing {} in {}, running since {}", known.name(), known.folder(), known.since());
     return new EmbeddedDeployment(
         known.name(),
@@ -159,7 +166,7 @@ final class ReusedClusterLauncher {
         .ifPresent(
             end ->
                 LOG.info("Launching {} again. The previous cluster ended: {}", spec.name(), end));
-    LaunchResult own = new ClusterLauncher(spec, options).run();
+    LaunchResult own = new ClusterLauncher(spec, options).loggingTo(warnings).run();
     return new ClusterDetacher(place, options.reuse().orElseThrow(), limit()).of(own);
   }
 }

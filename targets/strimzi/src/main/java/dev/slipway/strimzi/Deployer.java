@@ -10,7 +10,6 @@ import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecRisks;
@@ -85,10 +84,13 @@ final class Deployer implements AutoCloseable {
   Changes diff() {
     Difference difference = difference();
     new RunningKafka(target, client.api(), difference, tracker).prepare(false);
-    List<Step> steps = difference.changes(namespaces.isMissing()).steps();
-    return StoredSpec.read(client, target.providers().json())
-        .map(deployed -> new Changes(steps, summary(deployed, difference)))
-        .orElseGet(() -> new Changes(steps));
+    Changes changes = difference.changes(namespaces.isMissing());
+    return new Changes(
+        changes.steps(),
+        StoredSpec.read(client, target.providers().json())
+            .map(deployed -> summary(deployed, difference))
+            .orElse(changes.summary()),
+        difference.plan().warnings());
   }
 
   private Summary summary(ClusterSpec deployed, Difference difference) {
@@ -135,6 +137,7 @@ final class Deployer implements AutoCloseable {
               .resource(Kind.SECRET, names.state(), "data", StoredSpec.data(json));
       try {
         difference = difference();
+        target.warnings().log(difference.plan());
         dryRun(difference, state);
         requireOperator(difference);
       } catch (ProvisioningException e) {

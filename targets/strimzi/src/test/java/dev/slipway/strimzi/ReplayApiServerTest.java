@@ -20,6 +20,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.LoggedWarnings;
 import dev.slipway.testing.StrimziDefinitions;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -509,5 +510,18 @@ class ReplayApiServerTest {
         .endContainerStatus()
         .endStatus()
         .build();
+  }
+
+  @Test
+  void logsWarningsAndShowsThemInEmptyDiff() {
+    ClusterSpec spec = spec("warned", kafka -> kafka.setting("num.io.thread", "8"));
+
+    assertThat(LoggedWarnings.during(() -> create(spec).close()))
+        .singleElement()
+        .asString()
+        .contains("such as num.io.threads");
+    assertThat(target.diff(spec).isEmpty()).isTrue();
+    assertThat(target.diff(spec).toString())
+        .startsWith("nothing to change\nwarnings\n  [PLAN-042]");
   }
 }

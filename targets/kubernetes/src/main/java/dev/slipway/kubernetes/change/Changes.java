@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.change;
 
+import dev.slipway.core.internal.warning.WarningTexts;
+import dev.slipway.core.problem.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,16 +11,24 @@ import java.util.stream.Stream;
  *
  * @param steps in the order in which they are carried out
  * @param summary the changed options, the restarts and the risks
+ * @param warnings the planner's warnings about the specification. They are no changes, so {@link
+ *     #isEmpty()} and the approval don't depend on them.
  */
-public record Changes(List<Step> steps, Summary summary) {
+public record Changes(List<Step> steps, Summary summary, List<Problem> warnings) {
   /** Creates changes without a summary. */
   public Changes(List<Step> steps) {
     this(steps, Summary.NONE);
   }
 
-  /** Copies the list. */
+  /** Creates changes without warnings. */
+  public Changes(List<Step> steps, Summary summary) {
+    this(steps, summary, List.of());
+  }
+
+  /** Copies the lists. */
   public Changes {
     steps = List.copyOf(steps);
+    warnings = List.copyOf(warnings);
   }
 
   /** Returns the changes of all steps, one for each object that differs. */
@@ -43,16 +53,26 @@ public record Changes(List<Step> steps, Summary summary) {
   }
 
   /**
-   * Returns the steps with their risks and changes as a self-contained HTML page, for a pull
-   * request or a runbook.
+   * Returns the steps with their risks and changes, and the warnings, as a self-contained HTML
+   * page, for a pull request or a runbook.
    */
   public String toHtml() {
     return ChangesPage.of(this);
   }
 
-  /** Returns the summary, then the steps, each with its risk and a line for each of its changes. */
+  /**
+   * Returns the summary, then the steps, each with its risk and a line for each of its changes, and
+   * then the warnings.
+   */
   @Override
   public String toString() {
+    return summaryAndSteps()
+        + (warnings.isEmpty()
+            ? ""
+            : "\nwarnings\n  " + String.join("\n  ", WarningTexts.of(warnings)));
+  }
+
+  private String summaryAndSteps() {
     return isEmpty()
         ? "nothing to change"
         : Stream.concat(

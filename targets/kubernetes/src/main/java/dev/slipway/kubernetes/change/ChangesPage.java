@@ -2,6 +2,8 @@ package dev.slipway.kubernetes.change;
 
 import static dev.slipway.core.model.PrintableText.markup;
 
+import dev.slipway.core.internal.warning.WarningTexts;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -28,7 +30,8 @@ final class ChangesPage {
 
   static String of(Changes changes) {
     return HEAD
-        + summary(changes.summary())
+        + section("Summary", changes.summary().lines())
+        + section("Warnings", WarningTexts.of(changes.warnings()))
         + (changes.isEmpty()
             ? "<p>Nothing to change.</p>\n"
             : changes.steps().stream()
@@ -37,12 +40,12 @@ final class ChangesPage {
         + "</html>\n";
   }
 
-  private static String summary(Summary summary) {
-    return summary.lines().isEmpty()
+  private static String section(String title, List<String> lines) {
+    return lines.isEmpty()
         ? ""
-        : summary.lines().stream()
+        : lines.stream()
             .map(line -> "<li>" + markup(line) + "</li>\n")
-            .collect(Collectors.joining("", "<h2>Summary</h2><ul>\n", "</ul>\n"));
+            .collect(Collectors.joining("", "<h2>" + title + "</h2><ul>\n", "</ul>\n"));
   }
 
   private static String step(Step step) {

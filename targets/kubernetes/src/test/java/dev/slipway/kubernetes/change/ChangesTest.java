@@ -2,6 +2,9 @@ package dev.slipway.kubernetes.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.Severity;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -44,5 +47,18 @@ class ChangesTest {
 
     assertThat(none.isEmpty()).isTrue();
     assertThat(none).hasToString("nothing to change");
+  }
+
+  @Test
+  void showsWarningsWithNothingToChange() {
+    Problem warning =
+        new Problem(ProblemCode.SERVERS_EVEN, Severity.WARNING, "servers", "2", "<odd>", "use 3");
+
+    Changes changes = new Changes(List.of(), Summary.NONE, List.of(warning));
+
+    assertThat(changes.isEmpty()).isTrue();
+    assertThat(changes).hasToString("nothing to change\nwarnings\n  " + warning);
+    assertThat(changes.toHtml())
+        .contains("<h2>Warnings</h2>", "(expected: &lt;odd&gt;)", "Nothing to change.");
   }
 }

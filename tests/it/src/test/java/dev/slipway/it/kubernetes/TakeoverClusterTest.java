@@ -110,6 +110,9 @@ class TakeoverClusterTest {
           .extracting(TopicSpec::name)
           .contains("orders");
       assertThat(release.diff(spec).summary().restarts()).isEqualTo(3);
+      ClusterSpec misspelt =
+          cluster(spec).kafka(kafka -> kafka.setting("num.io.thread", "8")).build();
+      assertThat(release.diff(misspelt).toString()).contains("fix: use num.io.threads");
       assertRefused(
           () ->
               real.target()

@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.Secrets;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
@@ -22,15 +23,19 @@ final class ListenerSecurityChecks {
       return;
     }
     String fix = "leave it out, and use secured(...)";
-    check("kafka.settings", inputs.spec().kafka().settings(), fix, problems);
+    check("kafka.settings", inputs.spec().kafka().settings(), inputs, fix, problems);
     inputs
         .kraft()
         .map(KraftSpec::settings)
-        .ifPresent(settings -> check("kraft.settings", settings, fix, problems));
+        .ifPresent(settings -> check("kraft.settings", settings, inputs, fix, problems));
   }
 
   private static void check(
-      String place, Map<String, String> settings, String fix, ProblemList problems) {
+      String place,
+      Map<String, String> settings,
+      PlanningContext inputs,
+      String fix,
+      ProblemList problems) {
     new TreeMap<>(settings)
         .forEach(
             (key, value) -> {
@@ -38,7 +43,8 @@ final class ListenerSecurityChecks {
                 problems.warning(
                     ProblemCode.SETTING_WITHOUT_EFFECT,
                     place + "[" + key + "]",
-                    value,
+                    // A misspelt name may not show that its value is a secret.
+                    Secrets.masked(inputs.ofBrokers().nearest(key).orElse(key), value),
                     "no value, since all listeners are PLAINTEXT",
                     fix);
               }

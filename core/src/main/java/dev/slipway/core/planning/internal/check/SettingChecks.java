@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
@@ -128,11 +129,14 @@ public final class SettingChecks {
 
   private void unknown(
       String place,
-      String value,
+      String specified,
       String key,
       Function<String, Optional<String>> instead,
       SettingsCatalog catalog,
       String server) {
+    Optional<String> nearest = catalog.nearest(key);
+    // Warnings are logged, and a misspelt name may not show that its value is a secret.
+    String value = Secrets.masked(nearest.orElse(key), specified);
     Optional<String> successor = RemovedSettings.instead(key, catalog);
     if (successor.isPresent()) {
       problems.warning(
@@ -143,7 +147,6 @@ public final class SettingChecks {
           successor.get());
       return;
     }
-    Optional<String> nearest = catalog.nearest(key);
     Optional<String> owned = nearest.flatMap(instead);
     if (owned.isPresent()) {
       problems.warning(

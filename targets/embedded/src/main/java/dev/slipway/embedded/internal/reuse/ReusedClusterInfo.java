@@ -19,6 +19,7 @@ import java.util.Map;
  * @param ports the ports that were chosen for it
  * @param nodes its nodes
  * @param client the settings of a client of its first listener
+ * @param hasWarnings whether its plan has warnings
  */
 public record ReusedClusterInfo(
     String name,
@@ -27,7 +28,8 @@ public record ReusedClusterInfo(
     Instant since,
     List<Integer> ports,
     List<NodeDescriptor> nodes,
-    Map<String, String> client) {
+    Map<String, String> client,
+    boolean hasWarnings) {
   public ReusedClusterInfo {
     ports = List.copyOf(ports);
     nodes = List.copyOf(nodes);
@@ -45,7 +47,8 @@ public record ReusedClusterInfo(
         Long.toString(since.toEpochMilli()),
         ProtocolLine.of(ports.stream().map(String::valueOf).toArray(String[]::new)),
         ProtocolLine.of(nodes.stream().map(NodeDescriptor::line).toArray(String[]::new)),
-        ProtocolLine.of(settings.toArray(String[]::new)));
+        ProtocolLine.of(settings.toArray(String[]::new)),
+        Boolean.toString(hasWarnings));
   }
 
   /** Reads a description from the texts of {@link #fields()}. */
@@ -62,6 +65,8 @@ public record ReusedClusterInfo(
         Instant.ofEpochMilli(Long.parseLong(fields.get(3))),
         ProtocolLine.fields(fields.get(4)).stream().map(Integer::valueOf).toList(),
         ProtocolLine.fields(fields.get(5)).stream().map(NodeDescriptor::of).toList(),
-        client);
+        client,
+        // Clusters of earlier versions lack this field.
+        fields.size() > 7 && Boolean.parseBoolean(fields.get(7)));
   }
 }

@@ -170,10 +170,12 @@ public final class ClusterDeployer {
     RenderedPlan rendered = stage.rendered();
     ProgressTracker tracker = context.tracker();
     tracker.report("plan", stage.plan().toString());
+    // Earlier stages have warnings that the user can't act on, such as an even number of servers.
+    RenderedPlan goal = context.planner().last(stage);
+    context.target().warnings().log(goal.plan());
     Difference difference =
         preconditions.reportingMissingPermissions(rendered, () -> context.reader().read(rendered));
-    ClusterLease lease =
-        context.target().lease(stage.plan(), purpose(context.planner().last(stage)));
+    ClusterLease lease = context.target().lease(stage.plan(), purpose(goal));
     if (preconditions.reportingMissingPermissions(rendered, () -> lease.awaitOthers(tracker))) {
       return false;
     }

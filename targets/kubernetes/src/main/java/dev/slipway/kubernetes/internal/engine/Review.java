@@ -8,6 +8,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
+import dev.slipway.core.problem.Severity;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
@@ -122,7 +123,11 @@ final class Review {
             options.map(SpecChanges::lines).orElse(List.of()),
             restarts(all),
             risks(all, compared),
-            approval(all)));
+            approval(all)),
+        // The plan after a migration also has the errors that its phases have made obsolete.
+        goal.warnings().stream()
+            .filter(problem -> problem.severity() == Severity.WARNING)
+            .toList());
   }
 
   /** Checks whether the running brokers can be reached as the next stage plans it. */

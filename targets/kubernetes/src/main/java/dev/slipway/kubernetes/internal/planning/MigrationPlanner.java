@@ -64,6 +64,7 @@ public final class MigrationPlanner implements StagedChange {
             .migration(facts)
             .filter(KraftMigration::begins)
             .orElseThrow(() -> KraftMigration.nothingToRehearse(spec));
+    target.warnings().log(spec.name(), Planner.problems(migration.result(), facts));
     ZooKeeperMetadata metadata = planner.metadata(migration.deployed());
     List<Problem> problems = new ArrayList<>(migration.problems(facts));
     problems.addAll(planner.problems(migration.deployed(), metadata));

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -8,6 +9,7 @@ import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The context of one deployment: the options of its target, and the service providers on the class
@@ -17,6 +19,8 @@ public final class TargetContext {
   private final TargetOptions options;
   private final ProviderSource providers = ProviderSource.of(TargetContext.class.getClassLoader());
   private final LeaseRenewals renewals = new LeaseRenewals();
+  private final WarningLog warnings =
+      new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
   private @Nullable ServerVersion version;
   private ClusterAdmin.@Nullable Factory admins;
   private @Nullable Verifier verifier;
@@ -80,6 +84,11 @@ public final class TargetContext {
       verifier = known;
     }
     return known;
+  }
+
+  /** Returns the log of the warnings of this deployment's plans. */
+  public WarningLog warnings() {
+    return warnings;
   }
 
   /** Creates the progress tracker of a change, which starts its time limit. */

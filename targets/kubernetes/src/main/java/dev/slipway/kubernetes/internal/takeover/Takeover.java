@@ -94,6 +94,7 @@ public final class Takeover {
    */
   public void run(ClusterSpec spec) {
     TakeoverPlan takeover = TakeoverPlan.of(foreign, spec, target);
+    target.warnings().log(takeover.plan());
     ProgressTracker tracker = target.begin();
     Adoption adoption = new Adoption(target, takeover, tracker);
     if (stored.isEmpty()) {

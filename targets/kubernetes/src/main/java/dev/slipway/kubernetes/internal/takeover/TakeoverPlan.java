@@ -134,7 +134,8 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
                     + "; finish() finalizes an upgrade"));
     options.removeIf(line -> foreign.version().equals(spec.kafka().version()));
     options.addAll(new SpecChanges(foreign.spec(), spec, json).lines());
-    return new Changes(steps, new Summary(options, plan().nodes().size(), risks(), ""));
+    return new Changes(
+        steps, new Summary(options, plan().nodes().size(), risks(), ""), plan().warnings());
   }
 
   private Step objects(Step.Kind kind, Predicate<HasMetadata> which) {

@@ -8,12 +8,14 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.access.Until;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.LoggedWarnings;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -140,5 +142,26 @@ class ClusterDeployerTest {
         .isInstanceOf(NotReadyException.class)
         .hasMessageContaining("Service lingering/lingering-broker is still being deleted after 3 s")
         .hasMessageContaining("[example.com/load-balancer]");
+  }
+
+  @Test
+  void showsWarningsInDiffAndLogsThemOnlyInDeployment() {
+    ClusterSpec spec =
+        spec("warned").toBuilder().kafka(kafka -> kafka.setting("num.io.thread", "8")).build();
+
+    List<String> ofDiff =
+        LoggedWarnings.during(
+            () ->
+                assertThat(ClusterDeployer.diff(spec, context()).warnings())
+                    .extracting(Problem::place)
+                    .containsExactly("kafka.settings[num.io.thread]"));
+    List<String> ofDeployment =
+        LoggedWarnings.during(
+            () ->
+                assertThatThrownBy(() -> ClusterDeployer.deploy(spec, context()).close())
+                    .isInstanceOf(NotReadyException.class));
+
+    assertThat(ofDiff).isEmpty();
+    assertThat(ofDeployment).singleElement().asString().contains("such as num.io.threads");
   }
 }
