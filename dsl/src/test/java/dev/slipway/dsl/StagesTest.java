@@ -176,12 +176,12 @@ class StagesTest {
   void refusesIncompleteValueImmediately() {
     assertThatThrownBy(() -> cluster().zookeeper(zookeeper -> zookeeper.version("3.9.4")))
         .hasMessage(
-            "Cannot build ZooKeeperSpec, some of required attributes are not set [servers]");
+            "ZooKeeperSpec.servers: not set (expected: the number of servers)\n  fix: call servers(...), as in servers(3)");
     assertThatThrownBy(() -> cluster().zookeeper(3).kafka(kafka -> kafka.version("3.9.2")))
-        .hasMessage("Cannot build KafkaSpec, some of required attributes are not set [brokers]");
-    assertThatThrownBy(() -> cluster().zookeeper(3).kafka(3).listener(l -> l.port(9094)))
         .hasMessage(
-            "Cannot build ListenerSpec, some of required attributes are not set [exposure]");
+            "KafkaSpec.brokers: not set (expected: the number of brokers)\n  fix: call brokers(...), as in brokers(3)");
+    assertThatThrownBy(() -> cluster().zookeeper(3).kafka(3).listener(l -> l.port(9094)))
+        .hasMessageEndingWith("as in exposure(nodePortPerBroker())");
   }
 
   @Test

@@ -39,6 +39,9 @@ public abstract non-sealed class LoopbackFacts implements TargetFacts {
   /** The version of Kafka that the processes run. */
   public abstract String kafkaVersion();
 
+  /** The versions of Kafka that the target has. If unspecified, only {@link #kafkaVersion()}. */
+  public abstract List<String> availableKafkaVersions();
+
   /** The version of ZooKeeper that the processes run. */
   public abstract String zookeeperVersion();
 
@@ -94,6 +97,9 @@ public abstract non-sealed class LoopbackFacts implements TargetFacts {
 
     /** Sets {@link LoopbackFacts#kafkaVersion()}. */
     Builder kafkaVersion(String version);
+
+    /** Adds elements to {@link LoopbackFacts#availableKafkaVersions()}. */
+    Builder availableKafkaVersions(Iterable<String> versions);
 
     /** Sets {@link LoopbackFacts#zookeeperVersion()}. */
     Builder zookeeperVersion(String version);

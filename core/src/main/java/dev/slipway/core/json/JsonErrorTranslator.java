@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import dev.slipway.core.internal.builder.BuilderStateException;
+import dev.slipway.core.internal.builder.RequiredAttribute;
 import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ExposureSpec;
@@ -35,9 +37,6 @@ final class JsonErrorTranslator {
 
   // The form of messages from the classes of the model.
   private static final Pattern REFUSED = Pattern.compile("(?s)(.*) \\(expected: (.*)\\)");
-  // The form of messages from the builders that Immutables generates.
-  private static final Pattern INCOMPLETE =
-      Pattern.compile("Cannot build \\w+, some of required attributes are not set \\[(.*)]");
 
   private static final Pattern DUPLICATE = Pattern.compile("Duplicate field '(.*)' for ");
   private static final Pattern SWITCH = Pattern.compile("(: | \\()[^:(]*Feature.*");
@@ -165,12 +164,17 @@ final class JsonErrorTranslator {
   }
 
   private static MalformedSpecException refused(Throwable cause, JsonPath place, JsonNode there) {
-    String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-    Matcher incomplete = INCOMPLETE.matcher(message);
-    if (incomplete.matches()) {
+    if (cause instanceof BuilderStateException state && !state.missing().isEmpty()) {
       return new MalformedSpecException(
-          place.toString(), "no " + incomplete.group(1), "an object with " + incomplete.group(1));
+          place.toString(),
+          state.missing().stream()
+              .map(RequiredAttribute::name)
+              .collect(Collectors.joining(", ", "no ", "")),
+          state.missing().stream()
+              .map(attribute -> '"' + attribute.name() + "\": " + attribute.json())
+              .collect(Collectors.joining(", ", "an object with, for example, ", "")));
     }
+    String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     Matcher refused = REFUSED.matcher(message);
     if (refused.matches()) {
       return new MalformedSpecException(place.toString(), refused.group(1), refused.group(2));

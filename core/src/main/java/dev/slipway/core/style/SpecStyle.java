@@ -1,6 +1,7 @@
 package dev.slipway.core.style;
 
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import dev.slipway.core.internal.builder.BuilderStateException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -24,6 +25,7 @@ import org.immutables.value.Value;
     builderVisibility = Value.Style.BuilderVisibility.PACKAGE,
     overshadowImplementation = true,
     strictBuilder = true,
+    throwForInvalidImmutableState = BuilderStateException.class,
     jdkOnly = true,
     defaults = @Value.Immutable(copy = false),
     depluralize = true,

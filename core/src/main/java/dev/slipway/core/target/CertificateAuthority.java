@@ -81,7 +81,7 @@ public interface CertificateAuthority {
      * @throws MissingProviderException if there is none
      */
     static Factory load() {
-      return ProviderSearch.of(Factory.class).first("security(...)", "dev.slipway:slipway-tls");
+      return ProviderSearch.of(Factory.class).first("secured(...)", "dev.slipway:slipway-tls");
     }
   }
 }

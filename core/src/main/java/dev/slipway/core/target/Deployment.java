@@ -74,7 +74,7 @@ public interface Deployment extends AutoCloseable {
    * Returns the settings with which a user of a secured cluster connects. The map is new and can be
    * changed by the caller.
    *
-   * @param user the name of a user in {@code security(...)} of the specification
+   * @param user the name of a user in {@code secured(...)} of the specification
    * @throws IllegalArgumentException if there is no such user
    */
   default Map<String, Object> clientSettingsAs(String user) {

@@ -125,9 +125,9 @@ class SpecJsonTest {
           'kafka': {'brokers': 3.5}                     | $.spec.kafka.brokers     | 3.5                 | a whole number
           'kafka': {'brokers': null}                    | $.spec.kafka.brokers     | null                | a value; leave the property out for its default
           'kafka': {'brokers': 0}                       | $.spec.kafka             | kafka.brokers: 0    | >= 1
-          'kafka': {}                                   | $.spec.kafka             | no brokers          | an object with brokers
+          'kafka': {}                                   | $.spec.kafka             | no brokers          | an object with, for example, "brokers": 3
           'kafka': [3]                                  | $.spec.kafka             | a list              | an object
-          'name': 'a'                                   | $.spec                   | no kafka            | an object with kafka
+          'name': 'a'                                   | $.spec                   | no kafka            | an object with, for example, "kafka": {"brokers": 3}
           'kafka': {'brokers': 3, 'version': 3.9}       | $.spec.kafka.version     | 3.9                 | a string
           'kafka': {'brokers': 3, 'image': true}        | $.spec.kafka.image       | true                | a string
           'kafka': {'brokers': 3, 'settings': {'a': 1.5}} | $.spec.kafka.settings.a | 1.5                 | a string
@@ -184,7 +184,7 @@ class SpecJsonTest {
           {'apiVersion': 'slipway.dev/v1'}                          | $.spec: missing (expected: an object: the cluster)
           {'apiVersion': 'slipway.dev/v1', 'spec': []}              | $.spec: a list (expected: an object: the cluster)
           {'apiVersion': 'slipway.dev/v1', 'spec': null}            | $.spec: null (expected: an object: the cluster)
-          {'apiVersion': 'slipway.dev/v1', 'spec': {}}              | $.spec: no quorum, kafka (expected: an object with quorum, kafka)
+          {'apiVersion': 'slipway.dev/v1', 'spec': {}}              | $.spec: no quorum, kafka (expected: an object with, for example, "quorum": {"kind": "zookeeper", "servers": 3}, "kafka": {"brokers": 3})
           []                                                        | $: a list (expected: an object with apiVersion and spec)
           'text'                                                    | $: "text" (expected: an object with apiVersion and spec)
           ``                                                        | $: missing (expected: an object with apiVersion and spec)

@@ -12,7 +12,7 @@ final class RefusalMessages {
       Pattern.compile(
           "(?s).*: .*\\(expected: .+\\)"
               + "|Builder of \\w+ is strict, attribute is already set: \\w+"
-              + "|Cannot build \\w+, some of required attributes are not set .*"
+              + "|[\\w.]+: not set \\(expected: .+\\)\n  fix: call .+"
               + "|.*[Dd]uplicate.*");
 
   private int count;

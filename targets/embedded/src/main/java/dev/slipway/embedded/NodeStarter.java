@@ -1,5 +1,6 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.internal.warning.WarningTexts;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -7,7 +8,10 @@ import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.replica.MissingReplicas;
 import dev.slipway.embedded.internal.process.LogTail;
 import dev.slipway.embedded.internal.process.NodeFailure;
@@ -202,7 +206,7 @@ final class NodeStarter {
       limit.join(allOrFirstFailure(settled));
     } catch (NotReadyException e) {
       if (!e.failures().isEmpty()) {
-        throw new NotReadyException(headline(), e.failures(), e);
+        throw new NotReadyException(headline() + unknownTopicSettings(e), e.failures(), e);
       }
       throw new NotReadyException(
           headline() + " within " + limit.limit(),
@@ -212,6 +216,20 @@ final class NodeStarter {
               .toList(),
           e);
     }
+  }
+
+  /** Returns the warnings that explain a refused topic. Kafka's reason suggests no other name. */
+  private String unknownTopicSettings(NotReadyException failure) {
+    List<Problem> unknown =
+        plan.warnings().stream()
+            .filter(warning -> warning.code() == ProblemCode.SETTING_UNKNOWN)
+            .filter(warning -> warning.place().startsWith("kafka.topics"))
+            .toList();
+    return failure.code() == FailureCode.KAFKA_REFUSED
+        ? WarningTexts.of(unknown).stream()
+            .map(text -> "\n  - " + text)
+            .collect(Collectors.joining())
+        : "";
   }
 
   /** Runs a step that has its own reason for a start that takes too long. */

@@ -88,4 +88,14 @@ class EmbeddedTargetTest {
         .extracting(TestTargetProvider::name)
         .contains("embedded");
   }
+
+  @Test
+  void namesMissingTlsArtifact() {
+    ClusterSpec secured = SPEC.toBuilder().security(security -> {}).build();
+
+    assertThatThrownBy(() -> EmbeddedTarget.create().deploy(secured))
+        .isInstanceOf(MissingProviderException.class)
+        .hasMessage(
+            "secured(...): not on the class path (expected: the artifact dev.slipway:slipway-tls)");
+  }
 }

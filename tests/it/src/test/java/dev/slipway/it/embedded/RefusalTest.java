@@ -127,8 +127,12 @@ class RefusalTest {
 
     assertThat(problems(TARGET, older))
         .filteredOn(problem -> problem.code() == ProblemCode.TARGET_VERSION)
+        .extracting(Problem::expectation)
+        .containsExactly("3.9.2 or 4.3.1, the versions of this target");
+    assertThat(problems(TARGET, cluster(older).kafka(kafka -> kafka.version("3.9.2")).build()))
+        .filteredOn(problem -> problem.code() == ProblemCode.TARGET_VERSION)
         .extracting(Problem::value)
-        .containsExactlyInAnyOrder("3.8.4", "3.8.1");
+        .containsExactly("3.8.4");
   }
 
   @Test

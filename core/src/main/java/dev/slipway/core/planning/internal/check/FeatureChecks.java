@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
@@ -40,9 +41,22 @@ public final class FeatureChecks {
                 + inputs.facts().target()
                 + " doesn't support "
                 + requested.feature.words(),
-            "leave it out, or choose another target");
+            inputs.facts() instanceof LoopbackFacts
+                ? embeddedFix(requested.feature)
+                : "leave it out, or choose another target");
       }
     }
+  }
+
+  private static String embeddedFix(Feature feature) {
+    String ignoring =
+        switch (feature) {
+          // Without it, the cluster would have no quorum.
+          case EXISTING_ZOOKEEPER -> "";
+          case MESH -> "call ignoringMesh() of the target, ";
+          default -> "call ignoring(Feature." + feature + ") of the target, ";
+        };
+    return "leave it out, " + ignoring + "deploy Twin.of(spec).spec(), or choose another target";
   }
 
   /**

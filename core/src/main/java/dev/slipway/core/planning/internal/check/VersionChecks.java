@@ -28,9 +28,21 @@ public final class VersionChecks {
       kafka(inputs.spec().kafka().version(), problems);
     }
     inputs.zookeeper().ifPresent(zookeeper -> zookeeper(zookeeper.version(), problems));
-    bundled(inputs).stream()
-        .filter(version -> !version.isServed())
-        .forEach(version -> notBundled(version, problems));
+    List<BundledVersion> missing =
+        bundled(inputs).stream().filter(version -> !version.isServed()).toList();
+    if (inputs.facts() instanceof LoopbackFacts facts
+        && facts.availableKafkaVersions().size() > 1
+        && missing.stream().anyMatch(version -> version.place.equals("kafka.version"))) {
+      // The version of ZooKeeper can't be judged yet: it depends on the choice.
+      problems.error(
+          ProblemCode.TARGET_VERSION,
+          "kafka.version",
+          inputs.spec().kafka().version(),
+          String.join(" or ", facts.availableKafkaVersions()) + ", the versions of this target",
+          "use one of these versions, or deploy on Kubernetes");
+    } else {
+      missing.forEach(version -> notBundled(version, problems));
+    }
   }
 
   /** Returns notes about later patch releases that run instead of the specified ones. */

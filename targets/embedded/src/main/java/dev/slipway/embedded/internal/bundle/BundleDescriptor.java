@@ -75,6 +75,15 @@ record BundleDescriptor(
     return read(Objects.requireNonNull(found.get(chosen)), loader);
   }
 
+  /** Returns the versions of Kafka in all server artifacts of a class loader, oldest first. */
+  static List<String> kafkaVersions(ClassLoader loader) throws IOException {
+    Set<String> versions = new TreeSet<>(Comparator.comparing(Version::parse));
+    for (URL url : Collections.list(loader.getResources(RESOURCE))) {
+      versions.add(required(properties(url), "kafka.version", url));
+    }
+    return List.copyOf(versions);
+  }
+
   private static String chosen(String version, Set<String> there) {
     if (there.contains(version)) {
       return version;

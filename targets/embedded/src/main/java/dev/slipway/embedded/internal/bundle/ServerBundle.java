@@ -64,13 +64,26 @@ public record ServerBundle(
     return described(loader, version).versions();
   }
 
+  /** Returns the versions of Kafka in all server artifacts on the class path, oldest first. */
+  public static List<String> kafkaVersions(ClassLoader loader) {
+    try {
+      return BundleDescriptor.kafkaVersions(loader);
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
   private static BundleDescriptor described(ClassLoader loader, String version) {
     try {
       return BundleDescriptor.find(loader, version);
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          "the server artifact on the class path cannot be read: " + IoErrorMessage.of(e), e);
+      throw unreadable(e);
     }
+  }
+
+  private static UncheckedIOException unreadable(IOException e) {
+    return new UncheckedIOException(
+        "the server artifact on the class path cannot be read: " + IoErrorMessage.of(e), e);
   }
 
   static ServerBundle unpack(

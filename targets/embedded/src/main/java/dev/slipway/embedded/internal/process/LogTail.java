@@ -12,14 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the last lines of a log, without the frames of stack traces, which would leave no space for
- * other lines.
+ * Reads the last lines of a log, without the frames of stack traces and Kafka's lists of all
+ * settings, which would leave no space for other lines.
  */
 public final class LogTail {
 
   private static final int LINES = 25;
   private static final int BYTES = 64 * 1024;
   private static final String STACK_FRAME = "\tat ";
+  private static final Pattern SETTING = Pattern.compile("\t[\\w.-]+ = .*");
   private static final Pattern ERROR = Pattern.compile("^\\S+ SEVERE \\[.*?] \\S+ - (.+)$");
 
   private LogTail() {}
@@ -50,7 +51,7 @@ public final class LogTail {
           .decode(end.flip())
           .toString()
           .lines()
-          .filter(line -> !line.startsWith(STACK_FRAME))
+          .filter(line -> !line.startsWith(STACK_FRAME) && !SETTING.matcher(line).matches())
           .toList();
     } catch (IOException e) {
       return List.of("(no log: " + e + ")");

@@ -21,7 +21,8 @@ public final class NodeFailure extends RuntimeException {
   private final List<String> lastLines;
 
   NodeFailure(String nodeId, String reason, Path log) {
-    this(nodeId, reason, log, LogTail.of(log));
+    // Kafka's response has the whole reason of a refusal, and the log adds nothing to it.
+    this(nodeId, reason, log, reason.startsWith(REFUSAL) ? List.of() : LogTail.of(log));
   }
 
   private NodeFailure(String nodeId, String failure, Path log, List<String> lastLines) {
@@ -30,8 +31,10 @@ public final class NodeFailure extends RuntimeException {
 
   private NodeFailure(String nodeId, Path log, List<String> lastLines, String reason) {
     super(
-        "%s: %s%nlast lines of %s:%n%s"
-            .formatted(nodeId, reason, log, String.join(System.lineSeparator(), lastLines)));
+        lastLines.isEmpty()
+            ? "%s: %s%nlog: %s".formatted(nodeId, reason, log)
+            : "%s: %s%nlast lines of %s:%n%s"
+                .formatted(nodeId, reason, log, String.join(System.lineSeparator(), lastLines)));
     this.nodeId = nodeId;
     this.reason = reason;
     this.log = log;
