@@ -93,7 +93,8 @@ record ClusterDetacher(ReusedClusterRegistry place, Duration patience, Deadline 
                 Instant.now(),
                 own.ports(),
                 cluster.nodes().stream().map(EmbeddedNode::hosted).toList(),
-                cluster.client())
+                cluster.client(),
+                !plan.warnings().isEmpty())
             .fields());
     return terms;
   }
