@@ -45,12 +45,8 @@
     <module>fixtures/connect</module>
     <module>targets/servers/schema-registry</module>
     <module>fixtures/schema-registry</module>
-    <module>quickstart</module>
-    <module>examples</module>
     <module>tests/support</module>
-    <module>tests/consumers</module>
-    <module>tests/it</module>
-    <module>tests/benchmarks</module>
+    <!-- The other modules that are not published are in the profile "unpublished". -->
   </modules>
 
   <properties>
@@ -60,22 +56,23 @@
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
     <apiguardian.version>1.1.2</apiguardian.version>
-    <fabric8.version>7.5.2</fabric8.version>
+    <fabric8.version>7.9.0</fabric8.version>
     <immutables.version>2.12.2</immutables.version>
-    <jackson.version>2.20.1</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- The newest that fits into a ConfigMap. -->
     <jmx-exporter.version>0.20.0</jmx-exporter.version>
     <kafka.version>3.9.2</kafka.version>
+    <netty.version>4.1.141.Final</netty.version>
     <!-- The oldest versions of Spring that are supported. -->
     <spring-boot.version>3.5.0</spring-boot.version>
     <spring.version>6.2.7</spring.version>
     <!-- The one Kafka was compiled with. -->
     <scala.version>2.13.15</scala.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <zookeeper.version>3.9.4</zookeeper.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
 
     <!-- Reads the server jars' class files in tests. -->
     <asm.version>9.9</asm.version>
@@ -108,10 +105,19 @@
     <tests.cache>${maven.multiModuleProjectDirectory}/targets/embedded/target/cache</tests.cache>
     <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. docs/CONTRIBUTING.md lists them. -->
     <groups>none()</groups>
-    <!-- Modules that redistribute jars have a NOTICE among their own resources, and set another name. -->
     <shared.notice>NOTICE</shared.notice>
     <!-- Those whose tests start servers set more: much of their time is waiting. -->
     <surefire.forks>1</surefire.forks>
+
+    <!-- The phases of what the profile "quickstart" leaves out. A plugin that is only skipped is still downloaded and loaded. -->
+    <phase.enforcer>validate</phase.enforcer>
+    <phase.formatting>process-sources</phase.formatting>
+    <phase.licenses>process-classes</phase.licenses>
+    <phase.test-resources>process-test-resources</phase.test-resources>
+    <phase.test-compile>test-compile</phase.test-compile>
+    <phase.test>test</phase.test>
+    <phase.archives>package</phase.archives>
+    <phase.analysis>verify</phase.analysis>
   </properties>
 
   <dependencyManagement>
@@ -146,6 +152,13 @@
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-client-bom</artifactId>
         <version>${fabric8.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -320,6 +333,10 @@
           <version>3.3.1</version>
           <executions>
             <execution>
+              <id>default-testResources</id>
+              <phase>${phase.test-resources}</phase>
+            </execution>
+            <execution>
               <id>license-and-notice</id>
               <phase>generate-resources</phase>
               <goals>
@@ -359,6 +376,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <phase>${phase.test-compile}</phase>
+            </execution>
+          </executions>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -404,6 +427,7 @@
           <executions>
             <execution>
               <id>enforce</id>
+              <phase>${phase.enforcer}</phase>
               <goals>
                 <goal>enforce</goal>
               </goals>
@@ -448,10 +472,10 @@
           <executions>
             <execution>
               <id>formatting</id>
+              <phase>${phase.formatting}</phase>
               <goals>
                 <goal>check</goal>
               </goals>
-              <phase>process-sources</phase>
             </execution>
           </executions>
         </plugin>
@@ -462,6 +486,7 @@
           <executions>
             <execution>
               <id>declared-is-used</id>
+              <phase>${phase.analysis}</phase>
               <goals>
                 <goal>analyze-only</goal>
               </goals>
@@ -485,6 +510,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${phase.test}</phase>
+            </execution>
+          </executions>
           <configuration>
             <argLine>${surefire.argLine}</argLine>
             <forkCount>${surefire.forks}</forkCount>
@@ -529,6 +560,7 @@
           <executions>
             <execution>
               <id>sources</id>
+              <phase>${phase.archives}</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -565,6 +597,7 @@
           <executions>
             <execution>
               <id>documentation</id>
+              <phase>${phase.archives}</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -611,11 +644,24 @@
       </properties>
     </profile>
     <profile>
-      <!-- Starts and verifies a cluster on this machine with one command. Without checks and tests, whose dependencies would have to be downloaded. -->
+      <!-- For the first command of the README (-Pquickstart) and the installation (-Dquick): no checks and no tests. -->
       <id>quickstart</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <skipChecks>true</skipChecks>
+        <phase.enforcer>none</phase.enforcer>
+        <phase.formatting>none</phase.formatting>
+        <phase.licenses>none</phase.licenses>
+        <phase.test-resources>none</phase.test-resources>
+        <phase.test-compile>none</phase.test-compile>
+        <phase.test>none</phase.test>
+        <phase.archives>none</phase.archives>
+        <phase.analysis>none</phase.analysis>
       </properties>
       <build>
         <!-- A separate folder, or later builds would skip the checks of these classes. -->
@@ -625,14 +671,10 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>default-testCompile</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
               <configuration>
-                <compilerArgs combine.self="override"/>
+                <compilerArgs combine.self="override">
+                  <arg>-XDstringConcat=inline</arg>
+                </compilerArgs>
                 <annotationProcessorPaths combine.self="override">
                   <path>
                     <groupId>org.immutables</groupId>
@@ -642,78 +684,243 @@
                 </annotationProcessorPaths>
               </configuration>
             </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-resources-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>default-testResources</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-dependency-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>declared-is-used</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>default-test</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-enforcer-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>enforce</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>com.diffplug.spotless</groupId>
-              <artifactId>spotless-maven-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>formatting</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-source-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>sources</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-javadoc-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>documentation</id>
-                  <phase>none</phase>
-                </execution>
-              </executions>
-            </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <id>unpublished</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <modules>
+        <module>quickstart</module>
+        <module>examples</module>
+        <module>tests/consumers</module>
+        <module>tests/it</module>
+        <module>tests/benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <!--
+        Nests the provided dependencies of a module in targets/servers among its resources. The module sets bundle.path (their folder),
+        bundle.excludes (the artifacts to leave out) and bundle.descriptor (the entries of its descriptor, separated by spaces).
+      -->
+      <id>server-bundle</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/build/classes.lst</exists>
+        </file>
+      </activation>
+      <dependencyManagement>
+        <!-- Later releases than those that Kafka names. -->
+        <dependencies>
+          <dependency>
+            <groupId>at.yawk.lz4</groupId>
+            <artifactId>lz4-java</artifactId>
+            <version>1.11.4</version>
+          </dependency>
+          <dependency>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+            <version>1.5.7-28</version>
+          </dependency>
+          <dependency>
+            <groupId>org.bitbucket.b_c</groupId>
+            <artifactId>jose4j</artifactId>
+            <version>0.9.7</version>
+          </dependency>
+          <dependency>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
+            <version>1.1.10.12</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+      <dependencies>
+        <dependency>
+          <groupId>dev.slipway</groupId>
+          <artifactId>slipway-node-host</artifactId>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.slipway</groupId>
+          <artifactId>slipway-verify</artifactId>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.slipway</groupId>
+          <artifactId>slipway-core</artifactId>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <!-- Jars of an earlier build must not stay beside those of this one when a version has changed. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>no-stale-jars</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}/META-INF/slipway</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>declared-is-used</id>
+                <configuration>
+                  <!-- There is no bytecode here that could use a dependency. -->
+                  <skip>true</skip>
+                </configuration>
+              </execution>
+              <execution>
+                <id>server-jars</id>
+                <phase>compile</phase>
+                <goals>
+                  <!-- Sets a property with the path of each dependency. -->
+                  <goal>properties</goal>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>provided</includeScope>
+                  <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
+                  <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
+                  <excludeGroupIds>dev.slipway,org.apiguardian,org.immutables</excludeGroupIds>
+                  <excludeArtifactIds>${bundle.excludes}</excludeArtifactIds>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bundle-index</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/targets/servers/build/BundleIndex.java</argument>
+                    <argument>${project.build.outputDirectory}</argument>
+                    <argument>${bundle.path}</argument>
+                    <argument>${project.basedir}/src/build/classes.lst</argument>
+                    <argument>${dev.slipway:slipway-node-host:jar}</argument>
+                    <argument>${dev.slipway:slipway-verify:jar}</argument>
+                    <argument>${dev.slipway:slipway-core:jar}</argument>
+                    <argument>${bundle.descriptor}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <archive>
+                <!-- Jars do not get smaller by being compressed again; stored they unpack faster. -->
+                <compress>false</compress>
+              </archive>
+            </configuration>
+            <executions>
+              <!-- Maven Central requires a javadoc jar. This module has no classes, so it has only the notices. -->
+              <execution>
+                <id>documentation</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <includes>
+                    <include>META-INF/LICENSE</include>
+                    <include>META-INF/NOTICE</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A module that redistributes jars has a NOTICE of its own, with the license of each jar. -->
+      <id>redistribution</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/resources/META-INF/NOTICE</exists>
+        </file>
+      </activation>
+      <properties>
+        <shared.notice>none</shared.notice>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licenses</id>
+                <phase>${phase.licenses}</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/targets/servers/build/LicenseCheck.java</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/targets/servers/build/licenses.txt</argument>
+                    <argument>${project.basedir}/src/main/resources/META-INF/NOTICE</argument>
+                    <argument>${project.build.outputDirectory}/META-INF/slipway</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

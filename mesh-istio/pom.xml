@@ -26,6 +26,11 @@
       <groupId>io.fabric8</groupId>
       <artifactId>istio-model</artifactId>
     </dependency>
+    <!-- The client's version, in place of the older one that istio-model brings. -->
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-model-core</artifactId>
+    </dependency>
     <!-- For the renderer in package internal, needed only with Kubernetes. -->
     <dependency>
       <groupId>dev.slipway</groupId>
@@ -45,11 +50,6 @@
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-apps</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-core</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -16,7 +16,6 @@
 
   <properties>
     <automatic.module.name>dev.slipway.monitoring</automatic.module.name>
-    <shared.notice>none</shared.notice>
   </properties>
 
   <dependencies>

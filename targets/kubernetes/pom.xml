@@ -36,6 +36,22 @@
       <artifactId>kubernetes-client</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- These three bring all of the client's Netty. Managed versions don't reach the projects of users, but nearer dependencies do. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler-proxy</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-resolver-dns</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
@@ -138,6 +154,7 @@
                 <dependency>org.slf4j:slf4j-simple</dependency>
                 <!-- Brings the HTTP client. -->
                 <dependency>io.fabric8:kubernetes-client</dependency>
+                <dependency>io.netty:*</dependency>
               </ignoredUnusedDeclaredDependencies>
               <!-- Only tests name its classes. The client brings it, in the scope that it needs. -->
               <ignoredUsedUndeclaredDependencies combine.children="append">

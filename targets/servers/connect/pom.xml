@@ -14,50 +14,65 @@
   <name>Slipway Connect Server</name>
   <description>The jars of Kafka Connect 4.3 as nested resources: they reach no class path until they are unpacked for a child JVM.</description>
 
+  <!-- The profile "server-bundle" of the parent builds this module. -->
   <properties>
     <automatic.module.name>dev.slipway.connect.server</automatic.module.name>
     <kafka.version>4.3.1</kafka.version>
-    <!-- Those that Kafka 4.3.1 was released with. -->
-    <jackson.version>2.21.2</jackson.version>
+    <jetty.version>12.0.41</jetty.version>
     <bundle.path>META-INF/slipway/connect-server-${kafka.version}</bundle.path>
-    <shared.notice>none</shared.notice>
+    <bundle.descriptor>kafka.version=${kafka.version} main.class=dev.slipway.node.ServiceHost file=META-INF/slipway/KafkaConnect.properties</bundle.descriptor>
+    <bundle.excludes>error_prone_annotations,jspecify</bundle.excludes>
   </properties>
+
+  <dependencyManagement>
+    <!-- Later patch releases than those that the servers name. -->
+    <dependencies>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-bom</artifactId>
+        <version>${jetty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty.ee10</groupId>
+        <artifactId>jetty-ee10-bom</artifactId>
+        <version>${jetty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.jersey</groupId>
+        <artifactId>jersey-bom</artifactId>
+        <version>3.1.12</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.github.classgraph</groupId>
+        <artifactId>classgraph</artifactId>
+        <version>4.8.200</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.core.v3</groupId>
+        <artifactId>swagger-annotations</artifactId>
+        <version>2.2.56</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven</groupId>
+        <artifactId>maven-artifact</artifactId>
+        <version>3.9.16</version>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.plexus</groupId>
+        <artifactId>plexus-utils</artifactId>
+        <version>3.6.4</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <!-- All are provided, so that projects with this artifact do not get the servers on their class path. -->
   <dependencies>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-node-host</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-verify</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-core</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
@@ -76,115 +91,4 @@
       <scope>provided</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Jars of an earlier build must not stay beside those of this one when a version has changed. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>no-stale-jars</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.outputDirectory}/META-INF/slipway</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>declared-is-used</id>
-            <configuration>
-              <!-- There is no bytecode here that could use a dependency. -->
-              <skip>true</skip>
-            </configuration>
-          </execution>
-          <execution>
-            <id>server-jars</id>
-            <phase>compile</phase>
-            <goals>
-              <!-- Sets a property with the path of each dependency. -->
-              <goal>properties</goal>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>provided</includeScope>
-              <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
-              <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
-              <excludeGroupIds>dev.slipway,org.apiguardian,org.immutables</excludeGroupIds>
-              <excludeArtifactIds>error_prone_annotations,jspecify</excludeArtifactIds>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>bundle-index</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>${project.basedir}/../kafka-3.9/src/build/BundleIndex.java</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>${bundle.path}</argument>
-                <argument>${project.basedir}/src/build/classes.lst</argument>
-                <argument>${dev.slipway:slipway-node-host:jar}</argument>
-                <argument>${dev.slipway:slipway-verify:jar}</argument>
-                <argument>${dev.slipway:slipway-core:jar}</argument>
-                <argument>kafka.version=${kafka.version}</argument>
-                <argument>main.class=dev.slipway.node.ServiceHost</argument>
-                <argument>file=META-INF/slipway/KafkaConnect.properties</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <!-- Jars do not get smaller by being compressed again; stored they unpack faster. -->
-            <compress>false</compress>
-          </archive>
-        </configuration>
-        <executions>
-          <!-- Maven Central requires a javadoc jar. This module has no classes, so it has only the notices. -->
-          <execution>
-            <id>documentation</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>javadoc</classifier>
-              <includes>
-                <include>META-INF/LICENSE</include>
-                <include>META-INF/NOTICE</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

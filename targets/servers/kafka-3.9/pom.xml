@@ -14,21 +14,32 @@
   <name>Slipway Kafka Server 3.9</name>
   <description>The server jars of Kafka 3.9 and ZooKeeper 3.9 as nested resources: they reach no class path until they are unpacked for a child JVM.</description>
 
+  <!-- The profile "server-bundle" of the parent builds this module. -->
   <properties>
     <automatic.module.name>dev.slipway.kafka.server</automatic.module.name>
-    <!-- The Jackson that Kafka 3.9.2 was released with. -->
-    <jackson.version>2.16.2</jackson.version>
     <bundle.path>META-INF/slipway/kafka-server-${kafka.version}</bundle.path>
-    <shared.notice>none</shared.notice>
+    <bundle.descriptor>kafka.version=${kafka.version} zookeeper.version=${zookeeper.version} main.class=dev.slipway.node.NodeHost</bundle.descriptor>
+    <!--
+      What neither a broker nor a ZooKeeper server loads: command line tools (argparse4j, commons-cli, jackson-*csv/jdk8/scala, paranamer),
+      what commons-validator needs for XML rules only, compile-time macros (scala-reflect, scala-collection-compat, annotations),
+      and native transports and TLS engines of Netty (it falls back to NIO and to the JDK's TLS).
+    -->
+    <bundle.excludes>argparse4j,commons-cli,commons-beanutils,commons-digester,commons-collections,commons-logging,jackson-dataformat-csv,jackson-datatype-jdk8,jackson-module-scala_2.13,paranamer,scala-reflect,scala-collection-compat_2.13,error_prone_annotations,jspecify,netty-transport-native-epoll,netty-tcnative-boringssl-static</bundle.excludes>
   </properties>
+
+  <dependencyManagement>
+    <!-- Later patch releases than those that the servers name. -->
+    <dependencies>
+      <dependency>
+        <groupId>io.dropwizard.metrics</groupId>
+        <artifactId>metrics-core</artifactId>
+        <version>4.1.36</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <!-- All are provided, so that projects with this artifact do not get the servers on their class path. -->
   <dependencies>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-node-host</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
@@ -45,120 +56,4 @@
       <scope>provided</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Jars of an earlier build must not stay beside those of this one when a version has changed. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>no-stale-jars</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.outputDirectory}/META-INF/slipway</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>declared-is-used</id>
-            <configuration>
-              <!-- There is no bytecode here that could use a dependency. -->
-              <skip>true</skip>
-            </configuration>
-          </execution>
-          <execution>
-            <id>server-jars</id>
-            <phase>compile</phase>
-            <goals>
-              <!-- Sets a property with the path of each dependency. -->
-              <goal>properties</goal>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>provided</includeScope>
-              <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
-              <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
-              <excludeGroupIds>dev.slipway,org.apiguardian,org.immutables</excludeGroupIds>
-              <!--
-                What neither a broker nor a ZooKeeper server loads: command line tools (argparse4j, commons-cli, jackson-*csv/jdk8/scala, paranamer),
-                what commons-validator needs for XML rules only, compile-time macros (scala-reflect, scala-collection-compat, annotations),
-                and native transports and TLS engines of Netty (it falls back to NIO and to the JDK's TLS).
-              -->
-              <excludeArtifactIds>argparse4j,commons-cli,commons-beanutils,commons-digester,commons-collections,commons-logging,jackson-dataformat-csv,jackson-datatype-jdk8,jackson-module-scala_2.13,paranamer,scala-reflect,scala-collection-compat_2.13,error_prone_annotations,jspecify,netty-transport-native-epoll,netty-tcnative-boringssl-static</excludeArtifactIds>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>bundle-index</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>${project.basedir}/src/build/BundleIndex.java</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>${bundle.path}</argument>
-                <argument>${project.basedir}/src/build/classes.lst</argument>
-                <argument>${dev.slipway:slipway-node-host:jar}</argument>
-                <argument>${dev.slipway:slipway-verify:jar}</argument>
-                <argument>${dev.slipway:slipway-core:jar}</argument>
-                <argument>kafka.version=${kafka.version}</argument>
-                <argument>zookeeper.version=${zookeeper.version}</argument>
-                <argument>main.class=dev.slipway.node.NodeHost</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <!-- Jars do not get smaller by being compressed again; stored they unpack faster. -->
-            <compress>false</compress>
-          </archive>
-        </configuration>
-        <executions>
-          <!-- Maven Central requires a javadoc jar. This module has no classes, so it has only the notices. -->
-          <execution>
-            <id>documentation</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>javadoc</classifier>
-              <includes>
-                <include>META-INF/LICENSE</include>
-                <include>META-INF/NOTICE</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

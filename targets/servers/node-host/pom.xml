@@ -16,8 +16,6 @@
 
   <properties>
     <automatic.module.name>dev.slipway.node</automatic.module.name>
-    <!-- The Jackson that Kafka 3.9.2 was released with, not the one of Slipway's own model: this module runs in a JVM of its own. -->
-    <jackson.version>2.16.2</jackson.version>
   </properties>
 
   <dependencies>

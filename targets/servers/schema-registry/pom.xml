@@ -14,48 +14,21 @@
   <name>Slipway Schema Registry Server</name>
   <description>The jars of Apicurio Registry 2.3 as nested resources: they reach no class path until they are unpacked for a child JVM.</description>
 
+  <!-- The profile "server-bundle" of the parent builds this module. -->
   <properties>
     <automatic.module.name>dev.slipway.registry.server</automatic.module.name>
     <apicurio.version>2.3.1.Final</apicurio.version>
+    <kafka.version>2.8.2</kafka.version>
+    <kotlin.version>1.6.21</kotlin.version>
+    <resteasy.version>4.7.9.Final</resteasy.version>
+    <slf4j.version>1.7.36</slf4j.version>
     <bundle.path>META-INF/slipway/schema-registry-server-${apicurio.version}</bundle.path>
-    <shared.notice>none</shared.notice>
+    <bundle.descriptor>kafka.version=none main.class=dev.slipway.node.ServiceHost file=META-INF/slipway/SchemaRegistry.properties</bundle.descriptor>
+    <bundle.excludes>apicurio-registry-app</bundle.excludes>
   </properties>
 
   <!-- All are provided, so that projects with this artifact do not get the servers on their class path. -->
   <dependencies>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-node-host</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-verify</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
-      <artifactId>slipway-core</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>io.apicurio</groupId>
       <artifactId>apicurio-registry-app</artifactId>
@@ -74,58 +47,102 @@
 
   <build>
     <plugins>
-      <!-- Jars of an earlier build must not stay beside those of this one when a version has changed. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>no-stale-jars</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.outputDirectory}/META-INF/slipway</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>declared-is-used</id>
-            <configuration>
-              <!-- There is no bytecode here that could use a dependency. -->
-              <skip>true</skip>
-            </configuration>
-          </execution>
-          <execution>
-            <id>server-jars</id>
+            <id>distribution</id>
             <phase>compile</phase>
             <goals>
-              <!-- Sets a property with the path of each dependency. -->
-              <goal>properties</goal>
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeScope>provided</includeScope>
-              <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
-              <!-- The node host is a folder of classes in "mvn test". BundleIndex makes its jar. -->
-              <excludeGroupIds>dev.slipway,org.apiguardian,org.immutables</excludeGroupIds>
               <includeGroupIds>io.apicurio</includeGroupIds>
+              <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
               <includes>**/*.jar</includes>
+              <!--
+                First what the next execution replaces, and the transaction SPI, which has the LGPL. Then what is never loaded: the
+                recovery of transactions, compression for Kafka and for Avro's files, Netty's native TLS, ICU, tools for bytecode,
+                a second copy of the web console, and a streaming XML parser.
+              -->
+              <excludes>
+                **/*.jackson-annotations-*,**/*.jackson-core-2*,**/*.jackson-databind-*,**/*.jackson-dataformat-*,**/*.jackson-datatype-jdk8-*,
+                **/*.jackson-datatype-jsr310-*,**/*.jackson-jaxrs-*,**/*.jackson-module-*,**/*.protobuf-java-*,**/*.graphql-java-19*,**/*.h2-*,
+                **/io.netty.*,**/*.avro-*,**/*.httpclient-*,**/*.httpcore-*,**/org.apache.kafka.*,**/*.xmlsec-*,**/*.jose4j-*,**/org.jboss.narayana.*,
+                **/org.jboss.resteasy.*,**/org.jetbrains.kotlin.*,**/org.json.*,**/org.slf4j.*,**/org.yaml.*,**/*.jboss-transaction-spi-*,
+                **/*.commons-compress-*,**/*.lz4-java-*,**/*.snappy-java-*,**/*.zstd-jni-*,**/*.icu4j-*,**/*.javassist-*,**/*.lombok-*,
+                **/*.apicurio-registry-ui-*,**/*.woodstox.*
+              </excludes>
               <overWriteReleases>true</overWriteReleases>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
               </fileMappers>
+            </configuration>
+          </execution>
+          <execution>
+            <id>later-releases</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/${bundle.path}</outputDirectory>
+              <prependGroupId>true</prependGroupId>
+              <artifactItems>
+                <item><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version></item>
+                <item><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.jaxrs</groupId><artifactId>jackson-jaxrs-base</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.jaxrs</groupId><artifactId>jackson-jaxrs-json-provider</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-jaxb-annotations</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-parameter-names</artifactId><version>${jackson.version}</version></item>
+                <item><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>3.21.12</version></item>
+                <item><groupId>com.graphql-java</groupId><artifactId>graphql-java</artifactId><version>19.11</version></item>
+                <item><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>1.4.200</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-codec-socks</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-resolver-dns</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>${netty.version}</version></item>
+                <item><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>${netty.version}</version></item>
+                <item><groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>1.11.5</version></item>
+                <item><groupId>org.apache.httpcomponents</groupId><artifactId>httpclient</artifactId><version>4.5.14</version></item>
+                <item><groupId>org.apache.httpcomponents</groupId><artifactId>httpcore</artifactId><version>4.4.16</version></item>
+                <item><groupId>org.apache.httpcomponents</groupId><artifactId>httpcore-nio</artifactId><version>4.4.16</version></item>
+                <item><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${kafka.version}</version></item>
+                <item><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.version}</version></item>
+                <item><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></item>
+                <item><groupId>org.apache.santuario</groupId><artifactId>xmlsec</artifactId><version>3.0.6</version></item>
+                <item><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.7.12</version></item>
+                <item><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.0.2.Final</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-cdi</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-client</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-client-api</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-client-microprofile</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-client-microprofile-base</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-core</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-core-spi</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jboss.resteasy</groupId><artifactId>resteasy-jackson2-provider</artifactId><version>${resteasy.version}</version></item>
+                <item><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>${kotlin.version}</version></item>
+                <item><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version></item>
+                <item><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib-jdk7</artifactId><version>${kotlin.version}</version></item>
+                <item><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib-jdk8</artifactId><version>${kotlin.version}</version></item>
+                <item><groupId>org.json</groupId><artifactId>json</artifactId><version>20260814</version></item>
+                <item><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></item>
+                <item><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.5</version></item>
+              </artifactItems>
             </configuration>
           </execution>
         </executions>
@@ -135,52 +152,20 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>bundle-index</id>
-            <phase>process-classes</phase>
+            <id>transaction-jars</id>
+            <phase>compile</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
-                <argument>${project.basedir}/../kafka-3.9/src/build/BundleIndex.java</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>${bundle.path}</argument>
-                <argument>${project.basedir}/src/build/classes.lst</argument>
-                <argument>${dev.slipway:slipway-node-host:jar}</argument>
-                <argument>${dev.slipway:slipway-verify:jar}</argument>
-                <argument>${dev.slipway:slipway-core:jar}</argument>
-                <argument>kafka.version=none</argument>
-                <argument>main.class=dev.slipway.node.ServiceHost</argument>
-                <argument>file=META-INF/slipway/SchemaRegistry.properties</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/build/TransactionJars.java</argument>
+                <argument>${project.build.outputDirectory}/${bundle.path}</argument>
+                <argument>${project.basedir}/src/build/transaction-spi</argument>
+                <argument>${project.build.directory}</argument>
               </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <!-- Jars do not get smaller by being compressed again; stored they unpack faster. -->
-            <compress>false</compress>
-          </archive>
-        </configuration>
-        <executions>
-          <!-- Maven Central requires a javadoc jar. This module has no classes, so it has only the notices. -->
-          <execution>
-            <id>documentation</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>javadoc</classifier>
-              <includes>
-                <include>META-INF/LICENSE</include>
-                <include>META-INF/NOTICE</include>
-              </includes>
             </configuration>
           </execution>
         </executions>

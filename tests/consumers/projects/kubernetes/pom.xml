@@ -62,6 +62,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
+        <configuration>
+          <systemPropertyVariables>
+            <expected.netty>@netty.version@</expected.netty>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

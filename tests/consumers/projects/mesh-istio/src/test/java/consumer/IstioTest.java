@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.istio.api.security.v1.AuthorizationPolicy;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.Version;
 import org.junit.jupiter.api.Test;
 
@@ -40,9 +41,8 @@ class IstioTest {
   }
 
   @Test
-  void usesIstioModelOfClientVersion() {
-    String jar =
-        AuthorizationPolicy.class.getProtectionDomain().getCodeSource().getLocation().getPath();
-    assertTrue(jar.endsWith("/istio-model-" + Version.clientVersion() + ".jar"), jar);
+  void usesCoreModelOfClientVersion() {
+    String jar = ObjectMeta.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+    assertTrue(jar.endsWith("/kubernetes-model-core-" + Version.clientVersion() + ".jar"), jar);
   }
 }

@@ -33,10 +33,14 @@ public final class VersionChecks {
         .forEach(version -> notBundled(version, problems));
   }
 
-  /** Returns notes about later patch releases that run instead of the specified ones. */
+  /**
+   * Returns notes about later patch releases that run instead of the specified ones. The default
+   * version of ZooKeeper gets none, since most specifications have it without naming it.
+   */
   public static List<String> notes(PlanningContext inputs) {
     return bundled(inputs).stream()
         .filter(version -> version.isServed() && !version.there.equals(version.specified))
+        .filter(version -> !version.isDefaultZooKeeper())
         .map(
             version ->
                 version.place
@@ -143,6 +147,10 @@ public final class VersionChecks {
 
   /** A specified version, and the one that the target runs. */
   private record BundledVersion(String place, String specified, String there) {
+    boolean isDefaultZooKeeper() {
+      return place.equals("zookeeper.version") && specified.equals(ZooKeeperSpec.DEFAULT_VERSION);
+    }
+
     /**
      * Returns whether the target runs the specified version or a later patch release, which has the
      * same features and settings.

@@ -90,8 +90,10 @@ final class TestPod implements AutoCloseable {
                 .withName("program")
                 .withNewConfigMap()
                 .withName(NAME)
-                .addNewItem(
-                    "program", null, PodProgram.class.getName().replace('.', '/') + ".class")
+                .addNewItem()
+                .withKey("program")
+                .withPath(PodProgram.class.getName().replace('.', '/') + ".class")
+                .endItem()
                 .endConfigMap()
                 .endVolume()
                 .endSpec()
