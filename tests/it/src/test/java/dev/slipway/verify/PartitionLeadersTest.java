@@ -8,7 +8,7 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.it.embedded.Until;
+import dev.slipway.testing.Until;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Until;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

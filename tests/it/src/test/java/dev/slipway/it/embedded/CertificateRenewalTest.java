@@ -22,6 +22,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,8 @@ import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package dev.slipway.it.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.testing.OtherJvm;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +32,7 @@ class CleanupTest {
     "ONE_PROCESS, EXITING, 7",
   })
   void cleansUpWhenProgramExits(Layout layout, Program.State state, int code) throws Exception {
-    try (OtherJvm program = OtherJvm.running(temp, layout, state, FreePorts.base(1))) {
+    try (OtherJvm program = Program.start(temp, layout, state, FreePorts.base(1))) {
       String addresses = program.line();
       List<ProcessHandle> processes = program.processes();
 
@@ -48,7 +50,7 @@ class CleanupTest {
     "PROCESS_PER_NODE, PAUSED, KILL",
   })
   void cleansUpAfterSignal(Layout layout, Program.State state, String signal) throws Exception {
-    try (OtherJvm program = OtherJvm.running(temp, layout, state, FreePorts.base(1))) {
+    try (OtherJvm program = Program.start(temp, layout, state, FreePorts.base(1))) {
       String addresses = program.line();
       List<ProcessHandle> processes = program.processes();
       assertThat(processes).hasSizeGreaterThan(layout == Layout.ONE_PROCESS ? 1 : 2);
@@ -64,7 +66,7 @@ class CleanupTest {
   void cleansUpWhenKilledDuringStart(Layout layout) throws Exception {
     int base = FreePorts.base(1);
     int nodes = layout == Layout.ONE_PROCESS ? 1 : 2;
-    try (OtherJvm program = OtherJvm.running(temp, layout, Program.State.UP, base)) {
+    try (OtherJvm program = Program.start(temp, layout, Program.State.UP, base)) {
       Until.met(() -> program.jvms() > nodes);
       List<ProcessHandle> processes = program.processes();
 

@@ -5,6 +5,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,10 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.OtherJvm;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,7 +66,7 @@ class DataFolderTest {
     int base = FreePorts.base(1);
     EmbeddedTarget target = layout.target().dataIn(temp.resolve("data"));
     try (OtherJvm program =
-        OtherJvm.running(temp, layout, Program.State.UP, base, temp.resolve("data"))) {
+        Program.start(temp, layout, Program.State.UP, base, temp.resolve("data"))) {
       String bootstrap = program.line().split(",", -1)[0];
       Clients.write(bootstrap, "kept", "hello");
       assertThatThrownBy(() -> target.deploy(Program.spec(base)))

@@ -14,6 +14,8 @@ import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Until;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -20,6 +20,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import dev.slipway.testkit.TestClient;
 import dev.slipway.testkit.TestTopic;
 import dev.slipway.verify.existing.ExistingCluster;

@@ -8,6 +8,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -17,6 +17,9 @@ import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Until;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -112,17 +115,17 @@ class FirstIdTest {
                                     .user(QuotaSpec.DEFAULT)
                                     .limit("producer_byte_rate", "1000000")))
             .deployTo(target)) {
-      SecuredClusters.assertWritesOnly("news", kafka.clientSettingsAs("intern"));
+      Permissions.assertWritesOnly("news", kafka.clientSettingsAs("intern"));
       Until.met(
           () ->
-              List.copyOf(SecuredClusters.quotas(kafka))
+              List.copyOf(Permissions.quotas(kafka.clientSettings()))
                   .equals(List.of(Map.of("producer_byte_rate", 1_000_000.0))));
       kafka.verify(Until.LIMIT).orThrow();
     }
 
     try (EmbeddedDeployment kafka = target.deploy(without)) {
-      assertThat(SecuredClusters.principals(kafka)).isEmpty();
-      Until.met(() -> SecuredClusters.quotas(kafka).isEmpty());
+      assertThat(Permissions.principals(kafka.clientSettings())).isEmpty();
+      Until.met(() -> Permissions.quotas(kafka.clientSettings()).isEmpty());
     }
   }
 }

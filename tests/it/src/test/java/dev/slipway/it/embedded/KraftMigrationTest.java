@@ -27,8 +27,11 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.junit5.change.Ledger;
+import dev.slipway.testing.OtherJvm;
+import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Soak;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +88,7 @@ class KraftMigrationTest {
       assertThat(kafka.plan().spec()).isEqualTo(kraft);
       ledger.check(kafka);
       assertFilled(kafka, "before");
-      SecuredClusters.assertWritesOnly("payments", kafka.clientSettings("billing"));
+      Permissions.assertWritesOnly("payments", kafka.clientSettings("billing"));
     }
   }
 

@@ -11,6 +11,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -9,6 +9,9 @@ import dev.slipway.core.model.AclSpec.Operation;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.OtherJvm;
+import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Until;
 import dev.slipway.verify.PartitionLeaders;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -143,7 +146,7 @@ class LimitedUsersTest {
           });
       assertThat(streams.state()).isEqualTo(KafkaStreams.State.RUNNING);
     }
-    SecuredClusters.assertWritesOnly("payments", kafka.clientSettingsAs("Order_Totals"));
+    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("Order_Totals"));
   }
 
   @Test
@@ -197,7 +200,7 @@ class LimitedUsersTest {
   void deniesOperationForOneHostOnly(String listener) throws Exception {
     Map<String, Object> jane = kafka.clientSettingsAs("jane@example.com", listener);
 
-    SecuredClusters.assertWritesOnly("payments", jane);
+    Permissions.assertWritesOnly("payments", jane);
     try (KafkaProducer<String, String> producer = producer(jane)) {
       assertThatThrownBy(() -> producer.send(new ProducerRecord<>("pay-secret", "tea")).get())
           .hasCauseInstanceOf(TopicAuthorizationException.class);
@@ -210,7 +213,7 @@ class LimitedUsersTest {
         .hasMessageContaining("both a user and a listener");
     assertThatThrownBy(() -> kafka.clientProperties("client"))
         .hasMessageContaining("clientSettingsAs");
-    SecuredClusters.assertWritesOnly("payments", kafka.clientSettingsAs("client"));
+    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("client"));
   }
 
   private static KafkaProducer<String, String> producer(Map<String, Object> settings) {

@@ -24,6 +24,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import dev.slipway.verify.PartitionLeaders;
 import java.net.InetAddress;
 import java.net.ServerSocket;

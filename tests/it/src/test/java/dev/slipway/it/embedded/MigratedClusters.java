@@ -9,6 +9,7 @@ import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.testing.Until;
 import dev.slipway.verify.PartitionLeaders;
 import java.util.Collections;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.slipway.it.embedded;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,10 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.OtherJvm;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /** A user's program that launches a cluster, for tests that end it in different ways. */
@@ -27,6 +30,11 @@ final class Program {
   }
 
   private Program() {}
+
+  /** Starts the program with a folder for temporary files. */
+  static OtherJvm start(Path temp, Object... arguments) throws IOException {
+    return OtherJvm.of(Program.class, List.of("-Djava.io.tmpdir=" + temp), arguments);
+  }
 
   static ClusterSpec spec(int base) {
     return cluster("program")

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Until;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

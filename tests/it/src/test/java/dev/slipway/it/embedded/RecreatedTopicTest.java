@@ -8,6 +8,7 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.slipway.it.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.target.Deployment;
+import dev.slipway.testing.Until;
 import dev.slipway.verify.PartitionLeaders;
 import java.util.List;
 import java.util.Map;

@@ -20,6 +20,7 @@ import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.dsl.Sentence;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,6 +5,8 @@ import static dev.slipway.dsl.Slipway.cluster;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -14,6 +14,8 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -21,24 +23,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-import org.apache.kafka.common.quota.ClientQuotaFilter;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A cluster with each kind of listener, and the assertions that hold for it on every target. */
 public final class SecuredClusters {
@@ -76,11 +64,11 @@ public final class SecuredClusters {
     assertThat(kafka.verify(Until.LIMIT).orThrow().results())
         .filteredOn(result -> result.probe().equals("authentication"))
         .hasSize(6 * 3 + 3);
-    assertWritesOnly("payments", kafka.clientSettings("checkout"));
-    assertWritesOnly("payments", kafka.clientSettingsAs("billing", "mtls"));
-    assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
-    assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
-    assertWritesOnly("news", kafka.clientSettingsAs("public", "plain"));
+    Permissions.assertWritesOnly("payments", kafka.clientSettings("checkout"));
+    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "mtls"));
+    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
+    Permissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
+    Permissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "plain"));
 
     assertRefused(
         without("ssl.truststore", kafka.clientSettingsAs("billing", "mtls")),
@@ -94,13 +82,8 @@ public final class SecuredClusters {
     assertThatThrownBy(() -> kafka.clientSettingsAs("checkout", "mtls"))
         .hasMessage(
             "listener: mtls (expected: one that accepts the credentials of checkout: [client])");
-    assertThat(quotas(kafka)).containsExactly(Map.of("producer_byte_rate", 1_048_576.0));
-  }
-
-  public static Collection<Map<String, Double>> quotas(Deployment kafka) throws Exception {
-    try (Admin admin = Admin.create(kafka.clientSettings())) {
-      return admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().values();
-    }
+    assertThat(Permissions.quotas(kafka.clientSettings()))
+        .containsExactly(Map.of("producer_byte_rate", 1_048_576.0));
   }
 
   public static Map<String, Object> without(String prefix, Map<String, Object> settings) {
@@ -111,40 +94,6 @@ public final class SecuredClusters {
   public static void assertRefused(Map<String, Object> settings, Class<? extends Exception> error) {
     try (Admin admin = Admin.create(settings)) {
       assertThatThrownBy(() -> admin.listTopics().names().get()).hasCauseInstanceOf(error);
-    }
-  }
-
-  public static void assertWritesOnly(String topic, Map<String, Object> settings) throws Exception {
-    try (KafkaProducer<String, String> producer =
-        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-      producer.send(new ProducerRecord<>(topic, "record")).get();
-      assertThatThrownBy(() -> producer.send(new ProducerRecord<>("salaries", "record")).get())
-          .hasCauseInstanceOf(TopicAuthorizationException.class);
-    }
-  }
-
-  /** Creates an ACL that no specification has. */
-  public static void allowAll(Deployment kafka, String user) throws Exception {
-    try (Admin admin = Admin.create(kafka.clientSettings())) {
-      admin
-          .createAcls(
-              List.of(
-                  new AclBinding(
-                      new ResourcePattern(
-                          ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
-                      new AccessControlEntry(
-                          "User:" + user, "*", AclOperation.ALL, AclPermissionType.ALLOW))))
-          .all()
-          .get();
-    }
-    Until.met(() -> principals(kafka).contains("User:" + user));
-  }
-
-  public static Set<String> principals(Deployment kafka) throws Exception {
-    try (Admin admin = Admin.create(kafka.clientSettings())) {
-      return admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
-          .map(acl -> acl.entry().principal())
-          .collect(Collectors.toSet());
     }
   }
 

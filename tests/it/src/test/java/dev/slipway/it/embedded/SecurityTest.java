@@ -12,7 +12,9 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;
@@ -103,7 +105,7 @@ class SecurityTest {
     EmbeddedDeployment second = target.deploy(spec);
     try {
       assertThat(second.folder()).isEqualTo(folder);
-      SecuredClusters.assertWritesOnly("payments", second.clientSettings("checkout"));
+      Permissions.assertWritesOnly("payments", second.clientSettings("checkout"));
     } finally {
       second.delete();
     }
@@ -140,7 +142,7 @@ class SecurityTest {
       BigInteger renewed = kafka.renewCertificates().get("client");
       assertThat(SecuredClusters.serialNumbers(kafka, "client")).containsExactly(renewed, renewed);
 
-      SecuredClusters.allowAll(kafka, "*");
+      Permissions.allowAll(kafka.clientSettings(), "*");
       Until.expected(
           Duration.ofSeconds(10),
           kafka::verify,

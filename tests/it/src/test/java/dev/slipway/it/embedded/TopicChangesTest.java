@@ -14,6 +14,8 @@ import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.slipway.it.embedded;
 
 import dev.slipway.core.target.Deployment;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -14,7 +14,10 @@ import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.junit5.ClusterExtension;
 import dev.slipway.junit5.Sharing;
 import dev.slipway.mesh.istio.Istio;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import dev.slipway.verify.PartitionLeaders;
 import dev.slipway.verify.existing.ClusterDescription;
 import dev.slipway.verify.existing.ExistingCluster;
@@ -202,7 +205,7 @@ class TwinTest {
 
     @Test
     void hasPermissionsOfOriginal(Deployment twin) throws Exception {
-      SecuredClusters.assertWritesOnly("payments", twin.clientSettingsAs("billing"));
+      Permissions.assertWritesOnly("payments", twin.clientSettingsAs("billing"));
     }
   }
 }

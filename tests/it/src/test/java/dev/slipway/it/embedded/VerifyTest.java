@@ -10,6 +10,7 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

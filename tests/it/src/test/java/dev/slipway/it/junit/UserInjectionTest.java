@@ -4,10 +4,10 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.As;
 import dev.slipway.junit5.ClusterExtension;
 import dev.slipway.junit5.Sharing;
+import dev.slipway.testing.Until;
 import dev.slipway.testkit.TestTopic;
 import java.util.List;
 import org.apache.kafka.clients.consumer.Consumer;

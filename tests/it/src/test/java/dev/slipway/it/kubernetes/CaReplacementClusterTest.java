@@ -14,9 +14,10 @@ import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.it.embedded.SecuredClusters;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -81,17 +82,17 @@ class CaReplacementClusterTest {
 
       target.deploy(generations(spec, 1, 2)).close();
       target.deploy(generations(spec, 2, 1)).close();
-      SecuredClusters.assertWritesOnly("payments", former);
+      Permissions.assertWritesOnly("payments", former);
       Map<String, Object> renewed = kafka.clientSettings("billing");
 
       try (KubernetesDeployment replaced = target.deploy(generations(spec, 2, 0))) {
         replaced.verify(Until.LIMIT).orThrow();
       }
-      SecuredClusters.assertWritesOnly("payments", renewed);
+      Permissions.assertWritesOnly("payments", renewed);
       SecuredClusters.assertRefused(former, SslAuthenticationException.class);
 
       Map<String, Object> forwarded = kafka.clientSettingsAs("billing", "local");
-      SecuredClusters.assertWritesOnly("payments", forwarded);
+      Permissions.assertWritesOnly("payments", forwarded);
       ListenerSecurity anonymous =
           new Credentials(
                   Map.of("ca.crt", String.valueOf(forwarded.get("ssl.truststore.certificates"))))

@@ -4,9 +4,9 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

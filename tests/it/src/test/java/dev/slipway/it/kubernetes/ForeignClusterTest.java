@@ -9,7 +9,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.it.embedded.Until;
+import dev.slipway.testing.Until;
 import dev.slipway.verify.PartitionLeaders;
 import dev.slipway.verify.existing.ClusterDescription;
 import dev.slipway.verify.existing.ExistingCluster;

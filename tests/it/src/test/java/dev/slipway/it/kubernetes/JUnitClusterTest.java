@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.slipway.core.target.Deployment;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.SlipwayCluster;
 import dev.slipway.junit5.Topic;
 import dev.slipway.kubernetes.internal.session.HostName;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestCluster;
+import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestGroup;
+import dev.slipway.testing.Until;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;

@@ -17,12 +17,12 @@ import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ControllerPlan;
-import dev.slipway.it.embedded.SecuredClusters;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -175,7 +175,7 @@ class KraftMigrationClusterTest {
       }
       try (KubernetesDeployment again = real.target().deploy(kraft)) {
         ledger.check(again);
-        SecuredClusters.assertWritesOnly("before", again.clientSettings("billing"));
+        Permissions.assertWritesOnly("before", again.clientSettings("billing"));
       }
     }
   }

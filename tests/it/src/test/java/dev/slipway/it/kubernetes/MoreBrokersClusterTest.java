@@ -4,9 +4,9 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,10 @@ import static dev.slipway.dsl.Slipway.persistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.it.embedded.Until;
-import dev.slipway.it.page.Browser;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.Browser;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

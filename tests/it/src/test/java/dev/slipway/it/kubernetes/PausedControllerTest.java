@@ -3,9 +3,9 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.it.embedded.Until;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

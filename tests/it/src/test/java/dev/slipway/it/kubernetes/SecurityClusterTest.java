@@ -19,11 +19,12 @@ import dev.slipway.core.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.it.embedded.SecuredClusters;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -208,13 +209,13 @@ class SecurityClusterTest {
         .containsOnly(renewed.get("mtls"))
         .doesNotContainAnyElementsOf(before);
     assertThat(kafka.clientSettings("billing")).isNotEqualTo(former);
-    SecuredClusters.assertWritesOnly("payments", former);
+    Permissions.assertWritesOnly("payments", former);
   }
 
   @Test
   @Order(5)
   void changesUsersAndKeepsOthers() throws Exception {
-    SecuredClusters.allowAll(kafka, "foreign");
+    Permissions.allowAll(kafka.clientSettings(), "foreign");
     put("secured-user-billing", Map.of("password", PASSWORD + "\n"));
     ClusterSpec more =
         cluster(SPEC)
@@ -251,21 +252,21 @@ class SecurityClusterTest {
       audit = changed.clientSettingsAs("audit", "scram");
       Map<String, Object> jane = changed.clientSettingsAs("Jane_Doe@example.com", "scram");
       jane.put("sasl.jaas.config", Credentials.jaasConfig("Jane_Doe@example.com", "her own"));
-      SecuredClusters.assertWritesOnly("news", jane);
-      SecuredClusters.assertWritesOnly(
+      Permissions.assertWritesOnly("news", jane);
+      Permissions.assertWritesOnly(
           "news", changed.clientSettingsAs("Jane_Doe@example.com", "mtls"));
     }
-    SecuredClusters.assertWritesOnly("news", audit);
+    Permissions.assertWritesOnly("news", audit);
     assertThat(text(secret("secured-user-billing").require(), "password")).isEqualTo(PASSWORD);
-    SecuredClusters.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
+    Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
 
     target.deploy(SPEC).close();
 
     SecuredClusters.assertRefused(audit, SaslAuthenticationException.class);
-    assertThat(SecuredClusters.principals(kafka))
+    assertThat(Permissions.principals(kafka.clientSettings()))
         .contains("User:foreign")
         .doesNotContain("User:audit");
-    assertThat(SecuredClusters.quotas(kafka)).hasSize(1);
+    assertThat(Permissions.quotas(kafka.clientSettings())).hasSize(1);
     assertThat(secret("secured-user-audit").get()).isNull();
   }
 
@@ -305,7 +306,7 @@ class SecurityClusterTest {
     target.deploy(given).close();
 
     assertThat(SecuredClusters.serialNumbers(kafka, "tls")).containsOnly(number);
-    assertThat(SecuredClusters.principals(kafka)).doesNotContain("User:foreign");
+    assertThat(Permissions.principals(kafka.clientSettings())).doesNotContain("User:foreign");
     Map<String, String> mounted = secret("secured-kafka-tls").require().getData();
     issue("own", List.of("other.example.com"));
     assertThatThrownBy(kafka::renewCertificates)
@@ -367,7 +368,7 @@ class SecurityClusterTest {
     deployed.join();
 
     assertThat(SecuredClusters.serialNumbers(kafka, "tls")).containsOnly(number);
-    SecuredClusters.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
+    Permissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
     assertThat(target.diff(managed).changes()).isEmpty();
   }
 

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.dsl.Sentence;
-import dev.slipway.it.embedded.SecuredClusters;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Order;
@@ -118,7 +118,7 @@ class SecurityMigrationClusterTest {
       try (KubernetesDeployment attached = target.attach(secured.name());
           KubernetesDeployment migrated = target.deploy(attached.plan().spec())) {
         migrated.verify(Until.LIMIT).orThrow();
-        SecuredClusters.assertWritesOnly("payments", migrated.clientSettings("billing"));
+        Permissions.assertWritesOnly("payments", migrated.clientSettings("billing"));
       }
       assertThat(target.diff(secured).changes()).isEmpty();
       ledger.awaitMore(10);

@@ -1,7 +1,7 @@
 package dev.slipway.it.kubernetes;
 
 import dev.slipway.core.target.Deployment;
-import dev.slipway.it.embedded.Until;
+import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;

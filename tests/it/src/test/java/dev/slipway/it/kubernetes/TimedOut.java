@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.it.embedded.Until;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.assertj.core.api.AbstractThrowableAssert;

@@ -3,7 +3,7 @@ package dev.slipway.it.kubernetes;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.slipway.it.embedded.FreePorts;
-import dev.slipway.it.embedded.Until;
+import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;

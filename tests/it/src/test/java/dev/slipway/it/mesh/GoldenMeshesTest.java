@@ -2,7 +2,7 @@ package dev.slipway.it.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.it.plan.GoldenFolder;
+import dev.slipway.testing.GoldenFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

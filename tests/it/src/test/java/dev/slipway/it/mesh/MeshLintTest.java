@@ -2,11 +2,11 @@ package dev.slipway.it.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.it.plan.GoldenFolder;
 import dev.slipway.kubernetes.mesh.MeshException;
 import dev.slipway.kubernetes.mesh.MeshReport;
 import dev.slipway.kubernetes.spi.MeshCode;
 import dev.slipway.kubernetes.spi.MeshFinding;
+import dev.slipway.testing.GoldenFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

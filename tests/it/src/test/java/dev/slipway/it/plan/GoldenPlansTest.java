@@ -25,6 +25,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.TrafficEdge;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.mesh.osm.LocalProxyMode;
+import dev.slipway.testing.GoldenFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.it.embedded.MetadataMode;
+import dev.slipway.testing.GoldenFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

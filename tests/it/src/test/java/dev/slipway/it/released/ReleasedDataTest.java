@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.it.embedded.SecuredClusters;
-import dev.slipway.it.embedded.Until;
+import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +76,8 @@ class ReleasedDataTest {
     try (EmbeddedDeployment kafka =
         EmbeddedTarget.create().dataIn(temp).deploy(ReleasedSecuredSpecs.safe())) {
       checkData(kafka);
-      SecuredClusters.assertWritesOnly("orders", kafka.clientSettingsAs("till", "client"));
-      SecuredClusters.assertWritesOnly("orders", kafka.clientSettingsAs("clerk", "scram"));
+      Permissions.assertWritesOnly("orders", kafka.clientSettingsAs("till", "client"));
+      Permissions.assertWritesOnly("orders", kafka.clientSettingsAs("clerk", "scram"));
     }
   }
 
@@ -124,8 +124,8 @@ class ReleasedDataTest {
                   note.contains("without those of User:ann") && note.contains("doesn't record"));
 
       assertThat(records(kafka)).hasSize(3);
-      assertThat(SecuredClusters.principals(kafka)).doesNotContain("User:ann");
-      assertThat(SecuredClusters.quotas(kafka)).isEmpty();
+      assertThat(Permissions.principals(kafka.clientSettings())).doesNotContain("User:ann");
+      assertThat(Permissions.quotas(kafka.clientSettings())).isEmpty();
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.it.settings;
 
+import dev.slipway.testing.NestedJars;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

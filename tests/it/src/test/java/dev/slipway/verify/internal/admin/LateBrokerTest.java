@@ -7,7 +7,7 @@ import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.it.embedded.Until;
+import dev.slipway.testing.Until;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.slipway.it.embedded;
+package dev.slipway.backup;
 
 import static dev.slipway.dsl.Slipway.cluster;
 

@@ -1,13 +1,14 @@
-package dev.slipway.it.page;
+package dev.slipway.page;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.it.embedded.Until;
 import dev.slipway.junit5.ClusterExtension;
 import dev.slipway.junit5.SlipwayCluster;
 import dev.slipway.junit5.Topic;
+import dev.slipway.testing.Browser;
+import dev.slipway.testing.Until;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.slipway.it.page;
+package dev.slipway.page;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -11,10 +11,9 @@ import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.it.embedded.Until;
-import dev.slipway.it.plan.GoldenFolder;
-import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.change.Step;
+import dev.slipway.testing.Browser;
+import dev.slipway.testing.GoldenFolder;
+import dev.slipway.testing.Until;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
@@ -39,7 +37,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the page of embedded clusters in a browser. {@code -Dgolden.update} rewrites the screenshot
@@ -196,28 +193,6 @@ class PageTest {
       Until.met(() -> clients("*") == 0);
     }
     assertThatThrownBy(() -> status(url, "GET /", "")).isInstanceOf(ConnectException.class);
-  }
-
-  @Test
-  void showsChangesAsFile(@TempDir Path folder) throws Exception {
-    Changes changes =
-        new Changes(
-            List.of(
-                new Step(
-                    Step.Kind.RESTART,
-                    "brokers",
-                    List.of(
-                        new Changes.Change(Changes.Action.RESTART, "Pod shop-broker-0", MARKUP)))));
-    try (Browser browser = new Browser()) {
-      browser.open(
-          Files.writeString(folder.resolve("changes.html"), changes.toHtml()).toUri().toString());
-
-      assertThat(browser.evaluate("document.body.innerText"))
-          .containsSubsequence(
-              "restart brokers", Step.Kind.RESTART.risk(), "restart Pod shop-broker-0: " + MARKUP);
-      assertThat(browser.evaluate("document.querySelectorAll('[src], [href], script').length"))
-          .isEqualTo("0");
-    }
   }
 
   private static int clients(String domain) throws Exception {

@@ -1,4 +1,4 @@
-package dev.slipway.it.plan;
+package dev.slipway.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.slipway.it.embedded;
+package dev.slipway.testing;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,22 +15,22 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Creates Kafka clients as users do. */
-final class Clients {
+public final class Clients {
   private static final long SECONDS = Until.LIMIT.toSeconds();
 
   private Clients() {}
 
-  static Admin admin(String bootstrap) {
+  public static Admin admin(String bootstrap) {
     return Admin.create(Map.of("bootstrap.servers", bootstrap));
   }
 
-  static KafkaProducer<String, String> producer(String bootstrap, Map<String, ?> more) {
+  public static KafkaProducer<String, String> producer(String bootstrap, Map<String, ?> more) {
     Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", bootstrap));
     config.putAll(more);
     return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 
-  static KafkaConsumer<String, String> consumer(String bootstrap, String group) {
+  public static KafkaConsumer<String, String> consumer(String bootstrap, String group) {
     return new KafkaConsumer<>(
         Map.of(
             "bootstrap.servers",
@@ -48,7 +48,7 @@ final class Clients {
   }
 
   /** Writes values and waits until all in-sync replicas have acknowledged each of them. */
-  static void write(String bootstrap, String topic, String... values) throws Exception {
+  public static void write(String bootstrap, String topic, String... values) throws Exception {
     try (KafkaProducer<String, String> producer = producer(bootstrap, Map.of("acks", "all"))) {
       for (String value : values) {
         producer.send(new ProducerRecord<>(topic, value)).get(SECONDS, TimeUnit.SECONDS);
@@ -57,7 +57,7 @@ final class Clients {
   }
 
   /** Reads the given number of values with a new group, or fewer if the time is up. */
-  static List<String> read(String bootstrap, String topic, int count) {
+  public static List<String> read(String bootstrap, String topic, int count) {
     List<String> values = new ArrayList<>();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     try (KafkaConsumer<String, String> consumer = consumer(bootstrap, "reader-" + topic)) {

@@ -1,4 +1,4 @@
-package dev.slipway.it.page;
+package dev.slipway.page;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Browser;
 import dev.slipway.testkit.TestClient;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.slipway.it.embedded;
+package dev.slipway.testing;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;

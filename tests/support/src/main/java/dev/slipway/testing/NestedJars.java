@@ -1,4 +1,4 @@
-package dev.slipway.it.settings;
+package dev.slipway.testing;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.slipway.it.embedded;
+package dev.slipway.backup;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,9 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Until;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,8 +143,8 @@ class RestoreIntoSpecificationTest {
                         .user(
                             "former", user -> user.authentication(Authentication.NONE).admin(true)))
             .deployTo(target)) {
-      SecuredClusters.allowAll(kafka, "foreign");
-      SecuredClusters.allowAll(kafka, "*");
+      Permissions.allowAll(kafka.clientSettings(), "foreign");
+      Permissions.allowAll(kafka.clientSettings(), "*");
       kafka.backup().to(folder);
     }
 
@@ -151,10 +154,11 @@ class RestoreIntoSpecificationTest {
               "without those of User:*, User:ANONYMOUS, User:billing, User:intern,",
               "with those of User:foreign,");
 
-      Until.met(() -> SecuredClusters.principals(kafka).contains("User:foreign"));
-      assertThat(SecuredClusters.principals(kafka)).containsOnly("User:billing", "User:foreign");
-      assertThat(SecuredClusters.quotas(kafka)).isEmpty();
-      SecuredClusters.assertWritesOnly("payments", kafka.clientSettingsAs("billing"));
+      Until.met(() -> Permissions.principals(kafka.clientSettings()).contains("User:foreign"));
+      assertThat(Permissions.principals(kafka.clientSettings()))
+          .containsOnly("User:billing", "User:foreign");
+      assertThat(Permissions.quotas(kafka.clientSettings())).isEmpty();
+      Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing"));
     }
   }
 }

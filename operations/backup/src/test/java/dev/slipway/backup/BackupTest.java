@@ -1,11 +1,9 @@
-package dev.slipway.it.embedded;
+package dev.slipway.backup;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.slipway.backup.BackupCheck;
-import dev.slipway.backup.FolderStore;
 import dev.slipway.core.backup.BackupProgress;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
@@ -13,7 +11,10 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.it.settings.NestedJars;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.NestedJars;
+import dev.slipway.testing.OtherJvm;
+import dev.slipway.testing.Until;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

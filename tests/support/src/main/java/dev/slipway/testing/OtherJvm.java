@@ -1,4 +1,4 @@
-package dev.slipway.it.embedded;
+package dev.slipway.testing;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A program in a separate JVM. */
-final class OtherJvm implements AutoCloseable {
+public final class OtherJvm implements AutoCloseable {
   private final Process process;
   private final BufferedReader output;
 
@@ -20,18 +20,14 @@ final class OtherJvm implements AutoCloseable {
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
   }
 
-  static OtherJvm running(Path temp, Object... arguments) throws IOException {
-    return of(Program.class, List.of("-Djava.io.tmpdir=" + temp), arguments);
-  }
-
   /** Starts a program with additional JVM options. */
-  static OtherJvm of(Class<?> program, List<String> options, Object... arguments)
+  public static OtherJvm of(Class<?> program, List<String> options, Object... arguments)
       throws IOException {
     return onClassPath(System.getProperty("java.class.path"), program, options, arguments);
   }
 
   /** Starts a program with a given class path. */
-  static OtherJvm onClassPath(
+  public static OtherJvm onClassPath(
       String classPath, Class<?> program, List<String> options, Object... arguments)
       throws IOException {
     List<String> command =
@@ -51,7 +47,7 @@ final class OtherJvm implements AutoCloseable {
   }
 
   /** Returns the next line that the program prints. */
-  String line() throws IOException {
+  public String line() throws IOException {
     String line = output.readLine();
     if (line == null) {
       throw new IOException("the program has ended without printing a line");
@@ -59,12 +55,12 @@ final class OtherJvm implements AutoCloseable {
     return line;
   }
 
-  Process process() {
+  public Process process() {
     return process;
   }
 
   /** Returns the process and all its descendants. */
-  List<ProcessHandle> processes() {
+  public List<ProcessHandle> processes() {
     List<ProcessHandle> processes = new ArrayList<>(process.toHandle().descendants().toList());
     processes.add(process.toHandle());
     return processes;
@@ -75,7 +71,7 @@ final class OtherJvm implements AutoCloseable {
    * its parent. If the parent dies, the helper dies, too, and cleans up nothing: the next start
    * does that.
    */
-  long jvms() {
+  public long jvms() {
     return processes().stream()
         .filter(process -> process.info().command().orElse("").endsWith("java"))
         .count();
@@ -85,7 +81,7 @@ final class OtherJvm implements AutoCloseable {
    * Checks whether a process runs. A zombie process, whose parent hasn't collected its exit status
    * yet, doesn't.
    */
-  static boolean isRunning(ProcessHandle process) {
+  public static boolean isRunning(ProcessHandle process) {
     if (!process.isAlive()) {
       return false;
     }

@@ -1,10 +1,9 @@
-package dev.slipway.it.page;
+package dev.slipway.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.slipway.it.embedded.Until;
 import java.io.File;
 import java.net.URI;
 import java.net.http.HttpClient;
