@@ -66,7 +66,7 @@ class ConsumerTest {
         producer.send(new ProducerRecord<>("greetings", "world")).get();
       }
       assertEquals(List.of("hello", "world"), read(bootstrap));
-      assertTrue(kafka.verify(Duration.ofMinutes(5)).orThrow().passed());
+      assertTrue(kafka.verify().orThrow().passed());
       ExistingCluster existing = ExistingCluster.of(Map.of("bootstrap.servers", bootstrap));
       assertEquals("greetings", existing.read().spec().kafka().topics().get(0).name());
       assertTrue(existing.verify().orThrow().passed());

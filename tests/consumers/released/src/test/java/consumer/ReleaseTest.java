@@ -11,14 +11,13 @@ import dev.slipway.junit5.SlipwayCluster;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
 import dev.slipway.kubernetes.spi.ProviderSource;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @SlipwayCluster(zookeeper = 1, brokers = 1)
 class ReleaseTest {
   @Test
   void verifiesCluster(Deployment kafka) {
-    kafka.verify(Duration.ofMinutes(5)).orThrow();
+    kafka.verify().orThrow();
   }
 
   @Test

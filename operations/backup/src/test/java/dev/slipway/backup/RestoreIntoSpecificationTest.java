@@ -46,7 +46,7 @@ class RestoreIntoSpecificationTest {
           "compacted", Map.of("cleanup.policy", "compact"),
           "expired", Map.of("retention.ms", "1", "segment.ms", "1000000"));
 
-  private final EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+  private final EmbeddedTarget target = EmbeddedTarget.create();
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

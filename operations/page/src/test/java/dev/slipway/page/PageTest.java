@@ -75,7 +75,7 @@ class PageTest {
           "The page shows the records after " + reading.elapsed().toMillis() + " ms");
       commit(kafka, "billing");
       browser.await("groups", "billing", "orders: 2");
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
       browser.await(
           "listeners", "bootstrap.servers=" + kafka.bootstrapServers(), "verified from here");
       browser.screenshot("healthy");

@@ -4,7 +4,6 @@ import static dev.slipway.dsl.Slipway.cluster;
 
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class EmbeddedTest {
@@ -12,7 +11,7 @@ class EmbeddedTest {
   void deploysAndVerifies() {
     try (EmbeddedDeployment kafka =
         cluster().zookeeper(1).kafka(1).deployTo(EmbeddedTarget.create())) {
-      kafka.verify(Duration.ofMinutes(5)).orThrow();
+      kafka.verify().orThrow();
     }
   }
 }

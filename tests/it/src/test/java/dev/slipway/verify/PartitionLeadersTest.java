@@ -8,7 +8,6 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.testing.Until;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +64,7 @@ class PartitionLeadersTest {
   void existAfterFirstStart() {
     try (EmbeddedDeployment fresh =
         EmbeddedTarget.create().deploy(cluster("fresh").zookeeper(1).kafka(1).build())) {
-      VerificationReport report = fresh.verify(Until.LIMIT);
+      VerificationReport report = fresh.verify();
 
       assertThat(report.orThrow().results())
           .filteredOn(result -> result.probe().equals("replication"))

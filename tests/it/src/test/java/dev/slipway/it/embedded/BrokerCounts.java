@@ -89,7 +89,7 @@ final class BrokerCounts {
         assertThat(minimum(admin, "__transaction_state")).isEqualTo(minimum(admin, topic));
       }
       if (brokers > 1) {
-        assertThat(kafka.verify(Until.LIMIT).orThrow().notes()).isEmpty();
+        assertThat(kafka.verify().orThrow().notes()).isEmpty();
         int stopped = random.nextInt(brokers);
         kafka.broker(stopped).stop();
         use(kafka);

@@ -22,7 +22,6 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.testing.Repeat;
-import dev.slipway.testing.Until;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,13 +64,13 @@ class CertificateRenewalTest {
             .kraft()
             .kafka(1)
             .secured(security -> security.user("billing", user -> user.produce("payments")))
-            .deployTo(EmbeddedTarget.create().readyWithin(Until.LIMIT))) {
+            .deployTo(EmbeddedTarget.create())) {
       Path file = kafka.folder().resolve("tls/billing.pem");
       List<CertificateExpiry> billing =
           CertificateExpiry.of(
               SecurityPlan.of(kafka.plan()).orElseThrow(),
               new Credentials(Map.of("billing.pem", Files.readString(file))));
-      VerificationReport now = kafka.verify(Until.LIMIT).orThrow();
+      VerificationReport now = kafka.verify().orThrow();
 
       VerificationReport due =
           CertificateExpiry.addTo(now, billing, Instant.now().plus(Duration.ofDays(250)));
@@ -84,9 +83,9 @@ class CertificateRenewalTest {
           .isFalse();
 
       Files.writeString(file, "damaged");
-      assertThat(kafka.verify(Until.LIMIT).failures().toString()).contains("expired: user billing");
+      assertThat(kafka.verify().failures().toString()).contains("expired: user billing");
       kafka.renewCertificates();
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
   }
 
@@ -178,21 +177,21 @@ class CertificateRenewalTest {
             .kafka(1)
             .secured()
             .build();
-    EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+    EmbeddedTarget target = EmbeddedTarget.create();
     try (EmbeddedDeployment kafka = target.dataIn(temp.resolve("first")).deploy(spec)) {
       kafka.renewCertificates();
     }
 
     try (EmbeddedDeployment kafka =
         target.dataIn(Files.move(temp.resolve("first"), temp.resolve("second"))).deploy(spec)) {
-      assertThat(kafka.verify(Until.LIMIT).failures()).isEmpty();
+      assertThat(kafka.verify().failures()).isEmpty();
     }
   }
 
   @Test
   void deletesPathThatEarlierVersionHasStored(@TempDir Path temp) throws Exception {
     ClusterSpec spec = cluster("stored").kraft().kafka(1).secured().build();
-    EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+    EmbeddedTarget target = EmbeddedTarget.create();
     ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "0");
     try (EmbeddedDeployment kafka = target.dataIn(temp.resolve("first")).deploy(spec);
         Admin admin = Admin.create(kafka.clientSettings())) {
@@ -211,7 +210,7 @@ class CertificateRenewalTest {
 
     try (EmbeddedDeployment kafka =
         target.dataIn(Files.move(temp.resolve("first"), temp.resolve("second"))).deploy(spec)) {
-      assertThat(kafka.verify(Until.LIMIT).failures()).isEmpty();
+      assertThat(kafka.verify().failures()).isEmpty();
     }
   }
 }

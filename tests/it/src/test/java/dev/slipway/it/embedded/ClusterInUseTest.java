@@ -9,7 +9,6 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Repeat;
-import dev.slipway.testing.Until;
 import dev.slipway.verify.PartitionLeaders;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterInUseTest {
   private static final TopicPartition MOVING = new TopicPartition("moving", 0);
 
-  private final EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+  private final EmbeddedTarget target = EmbeddedTarget.create();
 
   @Test
   @Repeat

@@ -54,7 +54,7 @@ class DataFolderTest {
       assertThat(Clients.read(kafka.bootstrapServers(), "kept", 2))
           .containsExactly("hello", "world");
       assertThat(id(kafka)).isEqualTo(identity);
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
     assertThat(temp.resolve("new/data/program-broker-0/node.log")).isNotEmptyFile();
   }
@@ -80,7 +80,7 @@ class DataFolderTest {
     // Starts at once: remains of the killed program must not disturb the new cluster.
     try (EmbeddedDeployment kafka = target.deploy(Program.spec(base))) {
       assertThat(Clients.read(kafka.bootstrapServers(), "kept", 1)).containsExactly("hello");
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
   }
 
@@ -188,7 +188,7 @@ class DataFolderTest {
     target.deploy(young).close();
 
     try (EmbeddedDeployment kafka = target.deploy(grown)) {
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
       assertThat(Clients.read(kafka.bootstrapServers(), "kept", 1)).containsExactly("hello");
       kafka.broker(1).stop();
       Clients.write(kafka.bootstrapServers(), "kept", "there?");

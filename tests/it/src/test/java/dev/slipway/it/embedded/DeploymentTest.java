@@ -218,7 +218,7 @@ class DeploymentTest {
       assertThat(FreePorts.isFree(port)).isFalse();
       node.start();
     }
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
   }
 
   @Test
@@ -228,7 +228,7 @@ class DeploymentTest {
     Path folder = second.folder();
     assertThat(second.bootstrapServers()).matches("127\\.0\\.0\\.1:\\d+");
     assertThat(second.zookeeperConnect()).matches("127\\.0\\.0\\.1:\\d+");
-    second.verify(Until.LIMIT).orThrow();
+    second.verify().orThrow();
 
     second.close();
     second.close();
@@ -238,6 +238,6 @@ class DeploymentTest {
     assertThatThrownBy(() -> second.broker(0).start())
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("its deployment is closed");
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
   }
 }

@@ -34,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstIdTest {
   @Test
   void scalesVerifiesStopsBacksUpAndMigrates(@TempDir Path temp) throws Exception {
-    EmbeddedTarget target =
-        EmbeddedTarget.create().readyWithin(Until.LIMIT).dataIn(temp.resolve("data"));
+    EmbeddedTarget target = EmbeddedTarget.create().dataIn(temp.resolve("data"));
     ClusterSpec one =
         cluster("ids")
             .zookeeper(servers -> servers.servers(1).firstId(7))
@@ -52,7 +51,7 @@ class FirstIdTest {
       assertThat(kafka.server(7).state()).isEqualTo(ClusterNode.State.RUNNING);
       kafka.broker(101).stop();
       kafka.broker(101).start();
-      assertThat(kafka.verify(Until.LIMIT).orThrow().results())
+      assertThat(kafka.verify().orThrow().results())
           .extracting(ProbeResult::subject)
           .contains("CLIENT of broker 100", "CLIENT of broker 101");
       try (KafkaProducer<String, String> producer =
@@ -66,7 +65,7 @@ class FirstIdTest {
         cluster(two).kraft(controllers -> controllers.controllers(1).firstId(7)).deployTo(target)) {
       assertThat(kafka.controller(7).name()).isEqualTo("ids-controller-0");
       assertFilled(kafka, "before");
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
   }
 
@@ -92,7 +91,7 @@ class FirstIdTest {
 
   @Test
   void setsAndDeletesSharedAclsAndQuotas(@TempDir Path temp) throws Exception {
-    EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT).dataIn(temp);
+    EmbeddedTarget target = EmbeddedTarget.create().dataIn(temp);
     ClusterSpec without =
         cluster("shared")
             .kraft()
@@ -120,7 +119,7 @@ class FirstIdTest {
           () ->
               List.copyOf(Permissions.quotas(kafka.clientSettings()))
                   .equals(List.of(Map.of("producer_byte_rate", 1_000_000.0))));
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
 
     try (EmbeddedDeployment kafka = target.deploy(without)) {

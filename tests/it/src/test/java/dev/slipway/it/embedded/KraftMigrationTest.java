@@ -61,7 +61,7 @@ class KraftMigrationTest {
 
   KraftMigrationTest(@TempDir Path temp) {
     folder = temp.resolve("data");
-    target = EmbeddedTarget.create().readyWithin(Until.LIMIT).dataIn(folder);
+    target = EmbeddedTarget.create().dataIn(folder);
   }
 
   @Test
@@ -120,7 +120,7 @@ class KraftMigrationTest {
             .deploy(phase == Phase.KRAFT_BROKERS ? KRAFT : until(phase, ZOOKEEPER, KRAFT))) {
       assertThat(MigrationSpec.phaseOf(kafka.plan().spec())).contains(phase);
       fill(kafka, name);
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
     try (EmbeddedDeployment kafka = target.deploy(ZOOKEEPER)) {
       assertFilled(kafka, name);

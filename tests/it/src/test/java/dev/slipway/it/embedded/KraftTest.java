@@ -84,7 +84,7 @@ class KraftTest {
   private static void verifyAndUse(Layout layout, MetadataMode mode, String version)
       throws Exception {
     try (EmbeddedDeployment kafka = layout.target().deploy(spec(mode, version))) {
-      VerificationReport report = kafka.verify(Until.LIMIT).orThrow();
+      VerificationReport report = kafka.verify().orThrow();
 
       assertThat(report.results())
           .filteredOn(result -> result.probe().equals("quorum"))
@@ -139,7 +139,7 @@ class KraftTest {
     try (EmbeddedDeployment kafka = target.deploy(spec(mode))) {
       assertThat(Clients.read(kafka.bootstrapServers(), "kept", 1)).containsExactly("hello");
       assertThat(id(kafka)).isEqualTo(identity);
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
   }
 
@@ -162,7 +162,7 @@ class KraftTest {
                             .setting("super.users", "User:ANONYMOUS"))
                 .deployTo(EmbeddedTarget.create());
         Admin admin = Clients.admin(kafka.bootstrapServers())) {
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
       assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).isEmpty();
     }
   }
@@ -199,7 +199,7 @@ class KraftTest {
 
       kafka.controller(leader).start();
 
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
       Until.met(() -> quorumProblem(kafka).isEmpty());
       assertThat(Clients.read(kafka.bootstrapServers(), "kept", 100)).hasSize(100);
       pauseActiveController(kafka);
@@ -242,7 +242,7 @@ class KraftTest {
     Clients.write(kafka.bootstrapServers(), "kept", "without it");
     kafka.controller(leader).resume();
 
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
     Until.met(() -> quorumProblem(kafka).isEmpty());
   }
 

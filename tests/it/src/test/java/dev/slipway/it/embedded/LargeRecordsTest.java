@@ -78,7 +78,7 @@ class LargeRecordsTest {
       assertThat(kafka.nodes())
           .extracting(EmbeddedNode::state)
           .containsOnly(EmbeddedNode.State.RUNNING);
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
   }
 

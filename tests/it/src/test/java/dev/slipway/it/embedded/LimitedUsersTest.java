@@ -102,7 +102,7 @@ class LimitedUsersTest {
                                                     Operation.DESCRIBE_CONFIGS,
                                                     Operation.ALTER,
                                                     Operation.ALTER_CONFIGS))))
-            .deployTo(EmbeddedTarget.create().readyWithin(Until.LIMIT));
+            .deployTo(EmbeddedTarget.create());
   }
 
   @AfterAll

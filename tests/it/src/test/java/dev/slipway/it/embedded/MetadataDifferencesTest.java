@@ -78,7 +78,7 @@ class MetadataDifferencesTest {
 
   MetadataDifferencesTest(@TempDir Path temp) {
     folder = temp.resolve("data");
-    target = EmbeddedTarget.create().readyWithin(Until.LIMIT).dataIn(folder);
+    target = EmbeddedTarget.create().dataIn(folder);
   }
 
   @Test
@@ -162,7 +162,7 @@ class MetadataDifferencesTest {
       assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get())
           .contains(acl("granted"))
           .doesNotContain(acl("withdrawn"));
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
     assertThat(folder).isDirectoryContaining(KEPT);
   }

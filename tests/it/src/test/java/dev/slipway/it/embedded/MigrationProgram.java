@@ -2,7 +2,6 @@ package dev.slipway.it.embedded;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ final class MigrationProgram {
 
   public static void main(String[] arguments) throws IOException {
     EmbeddedTarget.create()
-        .readyWithin(Until.LIMIT)
         .dataIn(Path.of(arguments[0]))
         .deploy(SpecJson.create().read(Files.readString(Path.of(arguments[1]))))
         .close();

@@ -72,7 +72,7 @@ class ProcessPerNodeTest {
     broker.start();
 
     // A stop by the user isn't reported as a note.
-    assertThat(kafka.verify(Until.LIMIT).orThrow().notes()).isEmpty();
+    assertThat(kafka.verify().orThrow().notes()).isEmpty();
   }
 
   @Test
@@ -85,7 +85,7 @@ class ProcessPerNodeTest {
     assertThat(Thread.interrupted()).isTrue();
     broker.start();
 
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
   }
 
   @Test
@@ -128,7 +128,7 @@ class ProcessPerNodeTest {
 
     assertThat(broker.state()).isEqualTo(EmbeddedNode.State.STOPPED);
     broker.start();
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
   }
 
   @ParameterizedTest
@@ -160,7 +160,7 @@ class ProcessPerNodeTest {
     shared.server(1).start();
     shared.broker(0).start();
 
-    assertThat(shared.verify(Until.LIMIT).orThrow().notes())
+    assertThat(shared.verify().orThrow().notes())
         .hasSize(2)
         .allMatch(note -> note.contains("ended with exit code 137"));
   }
@@ -184,7 +184,7 @@ class ProcessPerNodeTest {
     rounds.forEach(CompletableFuture::join);
 
     assertThat(node.state()).isEqualTo(EmbeddedNode.State.RUNNING);
-    cluster.verify(Until.LIMIT).orThrow();
+    cluster.verify().orThrow();
   }
 
   @Test

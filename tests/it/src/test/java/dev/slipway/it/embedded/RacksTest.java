@@ -32,20 +32,15 @@ class RacksTest {
                             .brokers(6)
                             .zonesAsRacks()
                             .topic("orders", topic -> topic.partitions(12)))
-                .deployTo(EmbeddedTarget.create().readyWithin(Until.LIMIT));
+                .deployTo(EmbeddedTarget.create());
         Admin admin = Admin.create(kafka.clientSettings());
         KafkaProducer<String, String> producer =
             Clients.producer(kafka.bootstrapServers(), Map.of("acks", "all"))) {
-      assertThat(kafka.verify(Until.LIMIT).orThrow().toString())
+      assertThat(kafka.verify().orThrow().toString())
           .contains("spread over [zone-1, zone-2, zone-3]");
       admin.createTopics(List.of(new NewTopic("crowded", Map.of(0, List.of(0, 3))))).all().get();
       Until.met(
-          () ->
-              kafka
-                  .verify(Until.LIMIT)
-                  .failures()
-                  .toString()
-                  .contains("crowded-0 is only in [zone-1]"));
+          () -> kafka.verify().failures().toString().contains("crowded-0 is only in [zone-1]"));
 
       assertThat(kafka.brokersInRack("zone-2")).extracting(ClusterNode::id).containsExactly(1, 4);
       kafka.brokersInRack("zone-2").forEach(ClusterNode::stop);

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("thorough")
 @Tag("part-data")
 class RecreatedTopicTest {
-  private final EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+  private final EmbeddedTarget target = EmbeddedTarget.create();
 
   @ParameterizedTest
   @ValueSource(strings = {"3.9.2", "4.3.1"})
@@ -45,7 +45,7 @@ class RecreatedTopicTest {
       kafka.broker(0).start();
 
       RecreatedTopics.assertHasDefaultRetention(kafka);
-      assertThat(kafka.verify(Until.LIMIT).orThrow().results())
+      assertThat(kafka.verify().orThrow().results())
           .extracting(ProbeResult::probe)
           .contains("topic settings");
     }
@@ -96,7 +96,7 @@ class RecreatedTopicTest {
             .all()
             .get();
       }
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
   }
 }

@@ -20,7 +20,6 @@ import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.dsl.Sentence;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -81,7 +80,7 @@ class RefusalTest {
             .ignoring(Feature.RESOURCES, Feature.VOLUMES, Feature.PLACEMENT)
             .ignoring(Feature.NAMESPACES, Feature.CLIENTS, Feature.METADATA)
             .deploy(all)) {
-      assertThat(kafka.verify(Until.LIMIT).orThrow().notes())
+      assertThat(kafka.verify().orThrow().notes())
           .isEqualTo(kafka.plan().notes())
           .hasSize(9)
           .allMatch(note -> note.startsWith("ignored as configured: "))
@@ -105,7 +104,7 @@ class RefusalTest {
         .extracting(problem -> problem.code().id())
         .containsExactly("PLAN-100", "PLAN-100");
     try (EmbeddedDeployment kafka = TARGET.ignoringMesh().deploy(meshed)) {
-      assertThat(kafka.verify(Until.LIMIT).orThrow().notes())
+      assertThat(kafka.verify().orThrow().notes())
           .anyMatch(note -> note.startsWith("ignored as configured: mesh = "))
           .anyMatch(note -> note.startsWith("ignored as configured: clients = "));
     }
@@ -142,7 +141,7 @@ class RefusalTest {
         cluster("older-patch").kraft().kafka(kafka -> kafka.brokers(1).version("3.9.1")).build();
 
     try (EmbeddedDeployment kafka = TARGET.deploy(older)) {
-      assertThat(kafka.verify(Until.LIMIT).orThrow().notes())
+      assertThat(kafka.verify().orThrow().notes())
           .contains("kafka.version: 3.9.2 runs in place of 3.9.1, an older patch release");
     }
   }

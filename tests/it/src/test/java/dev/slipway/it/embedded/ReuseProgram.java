@@ -6,7 +6,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
-import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,7 @@ final class ReuseProgram {
     if (args.length > 1) {
       if (args[1].equals("twice")) {
         EmbeddedTarget.create().reused().deploy(spec(args[0])).close();
-        kafka.verify(Until.LIMIT).orThrow();
+        kafka.verify().orThrow();
       }
       System.out.println(kafka.folder());
       return;

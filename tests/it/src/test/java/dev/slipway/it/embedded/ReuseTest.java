@@ -149,7 +149,7 @@ class ReuseTest {
       assertThat(kafka.folder()).isEqualTo(folder);
       assertUnused(kafka.bootstrapServers());
       use(kafka.bootstrapServers());
-      assertThat(kafka.verify(Until.LIMIT).passed()).isTrue();
+      assertThat(kafka.verify().passed()).isTrue();
     }
   }
 
@@ -233,7 +233,7 @@ class ReuseTest {
 
       Until.met(() -> kafka.broker(1).state() == ClusterNode.State.STOPPED);
       kafka.broker(1).start();
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
   }
 
@@ -512,7 +512,7 @@ class ReuseTest {
       assertThatThrownBy(kafka::closeAndKeep)
           .isInstanceOf(NotReadyException.class)
           .hasStackTraceContaining("by 1 other run");
-      other.verify(Until.LIMIT).orThrow();
+      other.verify().orThrow();
     }
 
     Path kept = Path.of(kafka.closeAndKeep());

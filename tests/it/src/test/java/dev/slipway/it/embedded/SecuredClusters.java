@@ -61,7 +61,7 @@ public final class SecuredClusters {
   }
 
   public static void assertEachListenerIsSecured(Deployment kafka) throws Exception {
-    assertThat(kafka.verify(Until.LIMIT).orThrow().results())
+    assertThat(kafka.verify().orThrow().results())
         .filteredOn(result -> result.probe().equals("authentication"))
         .hasSize(6 * 3 + 3);
     Permissions.assertWritesOnly("payments", kafka.clientSettings("checkout"));

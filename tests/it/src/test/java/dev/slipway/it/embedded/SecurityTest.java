@@ -115,7 +115,7 @@ class SecurityTest {
   @Tag("thorough")
   void permitsOnlyWhatIsSpecifiedWithZooKeeper() throws Exception {
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(secured())) {
-      assertThat(kafka.verify(Until.LIMIT).orThrow().results())
+      assertThat(kafka.verify().orThrow().results())
           .extracting(ProbeResult::probe)
           .contains("authentication");
 
@@ -182,7 +182,7 @@ class SecurityTest {
       assertThat(readable(kafka.clientSettingsAs("checkout"), "payments")).isEqualTo(1);
       kafka.broker(1).kill();
       kafka.broker(1).start();
-      kafka.verify(Until.LIMIT).orThrow();
+      kafka.verify().orThrow();
     }
     ClusterSpec open =
         ClusterSpec.builder()

@@ -79,7 +79,7 @@ class TokensTest {
       }
     }
 
-    try (EmbeddedDeployment kafka = EmbeddedTarget.create().readyWithin(Until.LIMIT).deploy(SPEC)) {
+    try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(SPEC)) {
       String tls = kafka.folder().resolve("tls").toUri().getPath();
       UnaryOperator<String> here =
           text ->
@@ -126,7 +126,7 @@ class TokensTest {
     try (EmbeddedDeployment kafka =
         cluster(SPEC)
             .secured(security -> security.signingKeys(url))
-            .deployTo(EmbeddedTarget.create().readyWithin(Until.LIMIT))) {
+            .deployTo(EmbeddedTarget.create())) {
 
       assertThat(accepts(kafka, former)).isTrue();
 

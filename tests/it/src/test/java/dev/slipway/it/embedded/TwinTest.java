@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests reading clusters, printing their specifications, and their twins. */
 @Tag("thorough")
 class TwinTest {
-  private final EmbeddedTarget target = EmbeddedTarget.create().readyWithin(Until.LIMIT);
+  private final EmbeddedTarget target = EmbeddedTarget.create();
 
   @ParameterizedTest
   @CsvSource({"1, 6", "2, 20", "3, 600"})

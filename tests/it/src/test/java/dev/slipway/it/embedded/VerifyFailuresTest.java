@@ -83,7 +83,7 @@ class VerifyFailuresTest {
                                 .setting("replica.lag.time.max.ms", LONG_TIMEOUT))
                     .expose(nodePortPerBroker())
                     .build());
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
   }
 
   @AfterEach
@@ -100,7 +100,7 @@ class VerifyFailuresTest {
                         threads))
             .toList();
     restarts.forEach(CompletableFuture::join);
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
   }
 
   @AfterAll

@@ -41,7 +41,7 @@ class VerifyTest {
 
   @Test
   void probesEveryNodeAndListener() {
-    VerificationReport report = kafka.verify(Until.LIMIT);
+    VerificationReport report = kafka.verify();
 
     assertThat(report.orThrow()).isSameAs(report);
     assertThat(report.failures()).isEmpty();
@@ -82,7 +82,7 @@ class VerifyTest {
 
   @Test
   void writesReportAsJsonAndText() throws Exception {
-    VerificationReport report = kafka.verify(Until.LIMIT);
+    VerificationReport report = kafka.verify();
 
     JsonNode json = new ObjectMapper().readTree(report.toJson());
 
@@ -102,13 +102,13 @@ class VerifyTest {
 
   @Test
   void verifiesConcurrentlyWithoutThreadLeak() throws Exception {
-    kafka.verify(Until.LIMIT).orThrow();
+    kafka.verify().orThrow();
     Set<Thread> before = Set.copyOf(Thread.getAllStackTraces().keySet());
 
     List<VerificationReport> reports =
         List.of(
-                CompletableFuture.supplyAsync(() -> kafka.verify(Until.LIMIT)),
-                CompletableFuture.supplyAsync(() -> kafka.verify(Until.LIMIT)))
+                CompletableFuture.supplyAsync(() -> kafka.verify()),
+                CompletableFuture.supplyAsync(() -> kafka.verify()))
             .stream()
             .map(CompletableFuture::join)
             .toList();

@@ -96,8 +96,7 @@ class ReleasedDataTest {
 
   private void endHeldMigration(ClusterSpec goal) throws Exception {
     unpack(Release.SECOND.resolve("data/held.zip"));
-    try (EmbeddedDeployment kafka =
-        EmbeddedTarget.create().readyWithin(Until.LIMIT).dataIn(temp).deploy(goal)) {
+    try (EmbeddedDeployment kafka = EmbeddedTarget.create().dataIn(temp).deploy(goal)) {
       assertThat(kafka.plan().spec()).isEqualTo(goal);
       checkData(kafka);
     }

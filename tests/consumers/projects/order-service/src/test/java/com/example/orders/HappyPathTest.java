@@ -29,7 +29,7 @@ class HappyPathTest {
 
   @Test
   void verifiesCluster(Deployment kafka) {
-    assertTrue(kafka.verify(Duration.ofMinutes(5)).orThrow().passed());
+    assertTrue(kafka.verify().orThrow().passed());
   }
 
   @Test
