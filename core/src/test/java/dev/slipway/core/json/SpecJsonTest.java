@@ -202,7 +202,7 @@ class SpecJsonTest {
       textBlock =
           """
           {'apiVersion':                     | line 1, column 15 | Unexpected end-of-input
-          {'apiVersion': hunter2}            | line 1, column 23 | an unknown token
+          {'apiVersion': hunter2}            | line 1, column 16 | an unknown token
           {'apiVersion' 'slipway.dev/v1'}    | line 1, column 15 | Unexpected character
           {'spec': {}, 'spec': {}}           | line 1, column 22 | duplicate property 'spec'
           {} {}                              | line 1, column 4  | more text after the end
