@@ -82,7 +82,7 @@ final class ApiServer implements AutoCloseable {
           "--service-account-issuer=https://kubernetes.default.svc",
           "--service-account-key-file=" + key,
           "--service-account-signing-key-file=" + key,
-          "--service-cluster-ip-range=10.0.0.0/24",
+          "--service-cluster-ip-range=10.96.0.0/12",
           "--authorization-mode=RBAC",
           "--token-auth-file=" + tokens,
           "--disable-admission-plugins=ServiceAccount");

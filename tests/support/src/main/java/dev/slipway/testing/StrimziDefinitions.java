@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Installs Strimzi's custom resource definitions in an API server of tests. */
 public final class StrimziDefinitions {
+  /** The name of the lock for classes that install definitions in the same API server. */
+  public static final String LOCK = "Strimzi's definitions";
+
   private static final String VARIABLE = "SLIPWAY_STRIMZI_CRDS";
   private static final String GROUP = "kafka.strimzi.io";
 

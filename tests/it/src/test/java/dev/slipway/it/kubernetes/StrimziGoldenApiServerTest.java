@@ -23,12 +23,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Sends the golden specifications, as Strimzi's resources, to an API server with the definitions of
  * both generations.
  */
 @Tag("cluster")
+@ResourceLock(StrimziDefinitions.LOCK)
 class StrimziGoldenApiServerTest {
   @RegisterExtension static final ApiServerExtension SERVER = new ApiServerExtension();
 

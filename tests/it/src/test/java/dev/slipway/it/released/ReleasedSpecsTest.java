@@ -21,19 +21,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that stored specifications keep their meaning and their text. */
 class ReleasedSpecsTest {
-  /** The kinds that no stored specification has, since they are newer than the release. */
-  private static final Set<String> NEWER_KINDS = Set.of("tls-passthrough");
+  /** The kinds that no stored specification has, since they are newer than the releases. */
+  private static final Set<String> NEWER_KINDS = Set.of();
 
   private final SpecJson json = SpecJson.create();
 
   static Stream<Path> files() {
-    return Stream.of(Release.FIRST, Release.SECOND)
-        .flatMap(release -> release.files("specifications").stream());
+    return Stream.of(Release.values()).flatMap(release -> release.files("specifications").stream());
   }
 
   private static Map<String, ClusterSpec> expected() {
     Map<String, ClusterSpec> specs = new HashMap<>(ReleasedSpecs.all());
     specs.putAll(ReleasedSecuredSpecs.all());
+    specs.putAll(ReleasedLayoutSpecs.all());
     return specs;
   }
 

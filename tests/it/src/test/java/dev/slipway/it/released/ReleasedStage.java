@@ -35,7 +35,7 @@ enum ReleasedStage {
   }
 
   StoredObjects objects() throws IOException {
-    return StoredObjects.of(file);
+    return StoredObjects.of(Release.SECOND, file);
   }
 
   /** Returns the specification that was being deployed. */

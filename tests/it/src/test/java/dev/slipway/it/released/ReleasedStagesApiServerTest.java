@@ -7,27 +7,17 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -37,26 +27,16 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("cluster")
 @Execution(ExecutionMode.SAME_THREAD)
+@ResourceLock(RestoredObjects.NODES)
 class ReleasedStagesApiServerTest {
   @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
 
-  private final List<HasMetadata> created = new ArrayList<>();
-
-  @AfterEach
-  void deleteObjects() {
-    for (HasMetadata object : created) {
-      // No controller removes the finalizers of claims.
-      API.client()
-          .resource(object)
-          .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
-      API.client().resource(object).withGracePeriod(0).delete();
-    }
-  }
+  @RegisterExtension final RestoredObjects restored = new RestoredObjects(API);
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SECURED")
   void listsRemainingStages(ReleasedStage stage) throws IOException {
-    create(stage);
+    restored.create(stage.objects());
 
     Changes changes = KubernetesTarget.of(API.client()).diff(stage.goal());
 
@@ -73,8 +53,21 @@ class ReleasedStagesApiServerTest {
   }
 
   @Test
+  void restartsNoPodOfLayoutWithRacks() throws IOException {
+    restored.create(StoredObjects.of(Release.THIRD, "racks"));
+
+    Changes changes = KubernetesTarget.of(API.client()).diff(ReleasedLayoutSpecs.racks());
+
+    assertThat(changes.steps())
+        .as("%s", changes)
+        .extracting(Step::kind)
+        .doesNotContain(Step.Kind.WORKLOADS, Step.Kind.RESTART);
+  }
+
+  @Test
   void usesStoredCredentials() throws IOException {
-    StoredObjects objects = create(ReleasedStage.SECURED);
+    StoredObjects objects = ReleasedStage.SECURED.objects();
+    restored.create(objects);
 
     try (KubernetesDeployment kafka = KubernetesTarget.of(API.client()).attach("vault")) {
       assertThat(kafka.plan().spec()).isEqualTo(ReleasedStage.SECURED.goal());
@@ -90,60 +83,5 @@ class ReleasedStagesApiServerTest {
     Secret secret = objects.find(Secret.class, "vault-user-" + user).orElseThrow();
     return new String(
         Base64.getDecoder().decode(secret.getData().get(key)), StandardCharsets.UTF_8);
-  }
-
-  /** Creates the objects of a stage, without the fields that their API server assigned. */
-  private StoredObjects create(ReleasedStage stage) throws IOException {
-    API.client()
-        .resource(
-            new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(stage.goal().name())
-                .endMetadata()
-                .build())
-        .serverSideApply();
-    createNodes();
-    StoredObjects objects = stage.objects();
-    for (HasMetadata object : objects.all()) {
-      object.setMetadata(
-          new ObjectMetaBuilder(object.getMetadata())
-              .withUid(null)
-              .withResourceVersion(null)
-              .withDeletionTimestamp(null)
-              .withDeletionGracePeriodSeconds(null)
-              .withFinalizers(List.of())
-              .build());
-      if (object instanceof Service service && !"None".equals(service.getSpec().getClusterIP())) {
-        service.getSpec().setClusterIP(null);
-        service.getSpec().setClusterIPs(List.of());
-      }
-      if (object instanceof Pod pod) {
-        // Without a Kubernetes node, the API server connects to no kubelet.
-        pod.getSpec().setNodeName(null);
-      }
-      created.add(API.client().resource(object).fieldManager("slipway").serverSideApply());
-    }
-    return objects;
-  }
-
-  private void createNodes() {
-    for (int node = 1; node <= 3; node++) {
-      created.add(
-          API.client()
-              .resource(
-                  new NodeBuilder()
-                      .withNewMetadata()
-                      .withName("node" + node)
-                      .endMetadata()
-                      .withNewStatus()
-                      .addNewCondition()
-                      .withType("Ready")
-                      .withStatus("True")
-                      .endCondition()
-                      .addNewAddress("192.0.2." + node, "InternalIP")
-                      .endStatus()
-                      .build())
-              .create());
-    }
   }
 }

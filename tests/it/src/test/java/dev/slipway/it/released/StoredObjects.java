@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * @param all the objects
  */
 record StoredObjects(List<HasMetadata> all) implements SecretSource {
-  /** Reads the objects of a state of release {@code 96d3dd9f}. */
-  static StoredObjects of(String state) throws IOException {
-    try (FileSystem zip = FileSystems.newFileSystem(Release.SECOND.resolve("state/objects.zip"))) {
+  /** Reads the objects of a state of a release. */
+  static StoredObjects of(Release release, String state) throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(release.resolve("state/objects.zip"))) {
       String json = Files.readString(zip.getPath(state + ".json"));
       return new StoredObjects(
           new KubernetesSerialization().unmarshal(json, KubernetesList.class).getItems());

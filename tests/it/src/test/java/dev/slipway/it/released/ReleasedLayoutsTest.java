@@ -1,0 +1,107 @@
+package dev.slipway.it.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.core.internal.text.CompressedText;
+import dev.slipway.core.json.PlanJson;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.manifest.ServerVersion;
+import dev.slipway.kubernetes.render.KubernetesRenderer;
+import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.kubernetes.spi.ProviderSource;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the stored state of clusters with a layout, with racks, and with compressed documents. */
+class ReleasedLayoutsTest {
+  private final ProviderSource providers =
+      ProviderSource.of(ReleasedLayoutsTest.class.getClassLoader());
+
+  @Test
+  void readsLayoutWithRacks() throws IOException {
+    ClusterPlan plan = plan(StoredObjects.of(Release.THIRD, "racks"), "racks");
+
+    assertThat(plan.spec()).isEqualTo(ReleasedLayoutSpecs.racks());
+    assertThat(plan.brokerIds()).containsExactly(100, 101);
+  }
+
+  @Test
+  void readsCompressedDocuments() throws IOException {
+    StoredObjects objects = StoredObjects.of(Release.THIRD, "large");
+    ConfigMap owner = owner(objects, "large");
+    ClusterPlan plan = plan(objects, "large");
+
+    assertThat(owner.getBinaryData())
+        .containsOnlyKeys("spec.json.gz", "plan.json.gz", "topic-settings-to-forget.gz");
+    assertThat(plan.spec()).isEqualTo(ReleasedLayoutSpecs.large());
+    assertThat(PlanJson.of(providers.json()).write(plan))
+        .isEqualTo(CompressedText.decode(owner.getBinaryData().getOrDefault("plan.json.gz", "")));
+    assertThat(AnnotationKey.TOPIC_SETTINGS.of(owner))
+        .isEqualTo(ReleasedLayoutSpecs.removedTopicSettings());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"racks, racks", "takeover-replaced, shop-kafka", "takeover-finished, shop-kafka"})
+  void keepsTextOfPlan(String state, String cluster) throws IOException {
+    StoredObjects objects = StoredObjects.of(Release.THIRD, state);
+
+    assertThat(PlanJson.of(providers.json()).write(plan(objects, cluster)))
+        .isEqualTo(owner(objects, cluster).getData().get(OwnerObject.PLAN));
+  }
+
+  /**
+   * Tests the names, claims and pod templates, with the hashes that decide on restarts. The stored
+   * StatefulSets also have the defaults of the API server.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "racks, racks",
+    "large, large",
+    "takeover-replacing, shop-kafka",
+    "takeover-replaced, shop-kafka",
+    "takeover-finishing, shop-kafka",
+    "takeover-finished, shop-kafka"
+  })
+  void rendersSameStatefulSets(String state, String cluster) throws IOException {
+    StoredObjects objects = StoredObjects.of(Release.THIRD, state);
+
+    List<StatefulSet> rendered =
+        KubernetesRenderer.render(plan(objects, cluster), ServerVersion.of("1.36"), providers)
+            .objects(StatefulSet.class)
+            .toList();
+
+    assertThat(rendered).hasSameSizeAs(objects.objects(StatefulSet.class).toList());
+    for (StatefulSet set : rendered) {
+      StatefulSet stored =
+          objects.find(StatefulSet.class, set.getMetadata().getName()).orElseThrow();
+      assertThat(set.getSpec().getTemplate().getMetadata().getAnnotations())
+          .containsKeys(Labels.CONFIG_HASH, Labels.NODE_HASHES);
+      assertThat(fields(stored)).containsAllEntriesOf(fields(set));
+    }
+  }
+
+  private Map<String, String> fields(StatefulSet set) {
+    return JsonLeaves.of(providers.serialization().convertValue(set.getSpec(), JsonNode.class));
+  }
+
+  private static ConfigMap owner(StoredObjects objects, String cluster) {
+    return objects.find(ConfigMap.class, OwnerObject.name(cluster)).orElseThrow();
+  }
+
+  private ClusterPlan plan(StoredObjects objects, String cluster) {
+    ConfigMap owner = owner(objects, cluster);
+    ClusterSpec spec = OwnerObject.spec(owner, providers.json(), objects).orElseThrow();
+    return OwnerObject.plan(owner, spec, providers.json(), objects).orElseThrow();
+  }
+}
