@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,6 +56,11 @@ class ReleasedTakeoversApiServerTest {
     spec =
         SpecJson.create()
             .read(Files.readString(Release.THIRD.resolve("state/takeover-specification.json")));
+  }
+
+  @AfterEach
+  void deleteStatefulSetsOfRollback() {
+    API.client().apps().statefulSets().inNamespace(NAMESPACE).delete();
   }
 
   /** Tests the stored state, and what {@code takeOver} still has to adopt and to replace. */
