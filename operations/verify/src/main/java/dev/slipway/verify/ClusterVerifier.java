@@ -150,6 +150,9 @@ public final class ClusterVerifier implements Verifier {
       results.addAll(tasks.results());
     }
     notes.addAll(seen);
+    if (!deadline.extension().isEmpty() && !results.stream().allMatch(ProbeResult::passed)) {
+      notes.add("the time limit was " + deadline.limit().toSeconds() + " s" + deadline.extension());
+    }
     List<BrokerAddresses> listeners =
         doors.stream().map(door -> BrokerAddresses.of(plan, door)).toList();
     Optional<String> first = permitted.stream().map(Door::listener).findFirst();

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -102,16 +103,17 @@ final class ProbeClientFactory {
   Map<Integer, Boolean> answers(BrokerAddresses brokers) {
     Map<Integer, Boolean> answers = new TreeMap<>();
     for (int id : brokers.ids()) {
-      boolean answered = false;
-      for (int attempt = 0; attempt < ATTEMPTS && !answered; attempt++) {
-        answered = answers(brokers.address(id));
-      }
-      answers.put(id, answered);
+      answers.put(id, answers(brokers.address(id)));
     }
     return answers;
   }
 
-  private boolean answers(Endpoint broker) {
+  /** Checks whether a broker responds to a direct request. */
+  boolean answers(Endpoint broker) {
+    return IntStream.range(0, ATTEMPTS).anyMatch(attempt -> answersAtOnce(broker));
+  }
+
+  private boolean answersAtOnce(Endpoint broker) {
     Map<String, Object> config = common("knock");
     // The first metadata request can only go to this broker. An admin client would continue with
     // others.

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 
@@ -135,13 +136,7 @@ final class RoundTrip {
         for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
           if (token.equals(record.value())) {
             awaited.remove(new TopicPartition(record.topic(), record.partition()));
-            results.put(
-                leader(record.partition()),
-                ProbeResult.passed(
-                    NAME,
-                    brokers.subject(leader(record.partition())),
-                    begin.elapsed(),
-                    "written and read at offset " + record.offset()));
+            returned(record, consumer, begin);
           }
         }
       }
@@ -153,13 +148,38 @@ final class RoundTrip {
                       leader(part.partition()),
                       begin,
                       "written, but not read back in time",
-                      "the broker stopped, or is too slow"));
+                      "it has acknowledged the record, so the read was too slow: a node or this machine is overloaded, or a node has stopped responding"));
     } catch (InterruptException e) {
       // This is Kafka's exception, which has restored the thread's interrupted status.
       written
           .keySet()
           .forEach(
               part -> fail(leader(part.partition()), begin, "interrupted", KafkaErrors.cause(e)));
+    }
+  }
+
+  /**
+   * Adds the result for a record that was read back. Clients turn to another replica if a broker
+   * fails, so the record only proves that the present leader works.
+   */
+  private void returned(
+      ConsumerRecord<String, String> record, Consumer<String, String> consumer, Stopwatch begin) {
+    int broker = leader(record.partition());
+    boolean leads =
+        consumer.partitionsFor(record.topic()).stream()
+            .filter(partition -> partition.partition() == record.partition())
+            .map(PartitionInfo::leader)
+            .anyMatch(leader -> leader != null && leader.id() == broker);
+    if (leads || clients.answers(brokers.address(broker))) {
+      results.put(
+          broker,
+          ProbeResult.passed(
+              NAME,
+              brokers.subject(broker),
+              begin.elapsed(),
+              "written and read at offset " + record.offset()));
+    } else {
+      fail(broker, begin, "another broker has taken over its partition", KafkaErrors.SILENT_BROKER);
     }
   }
 

@@ -247,10 +247,6 @@ public final class EmbeddedDeployment implements Deployment {
    */
   public record Phase(String name, Duration took) {}
 
-  /**
-   * Verifies the cluster as {@link Deployment#verify()} does. A check fails if it does not succeed
-   * within 30 s.
-   */
   @Override
   @CheckReturnValue
   public VerificationReport verify() {

@@ -51,6 +51,18 @@ class WarningLogTest {
   }
 
   @Test
+  void hidesValueOfUnknownSetting() {
+    log.log(
+        plan(
+            kafka ->
+                kafka
+                    .setting("basic.auth.user.info", "ann:hunter2")
+                    .setting("ssl.key.pass", "hunter2")));
+
+    assertThat(messages).hasSizeGreaterThan(1).noneMatch(message -> message.contains("hunter2"));
+  }
+
+  @Test
   void logsNoErrors() {
     log.log("orders", Planner.problems(spec(kafka -> kafka.setting("log.dirs", "/data")), FACTS));
 

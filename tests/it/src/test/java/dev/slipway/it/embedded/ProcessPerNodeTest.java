@@ -75,6 +75,23 @@ class ProcessPerNodeTest {
     assertThat(kafka.verify().orThrow().notes()).isEmpty();
   }
 
+  /** Tests a broker that is still registered, and whose partition moves during the round trip. */
+  @Test
+  void doesNotVerifyBrokerThatWasJustKilled() {
+    try (EmbeddedDeployment two =
+        cluster("two")
+            .zookeeper(1)
+            .kafka(2)
+            .deployTo(EmbeddedTarget.create().oneProcessPerNode())) {
+      two.verify().orThrow();
+      two.broker(1).kill();
+
+      assertThat(two.verify().failures())
+          .extracting(failure -> failure.probe() + " " + failure.subject())
+          .contains("round trip CLIENT of broker 1");
+    }
+  }
+
   @Test
   void startsAfterInterruptedStart() {
     EmbeddedNode broker = kafka.broker(0);

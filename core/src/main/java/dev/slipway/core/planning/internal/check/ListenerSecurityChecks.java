@@ -1,7 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.Secrets;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
@@ -43,8 +42,7 @@ final class ListenerSecurityChecks {
                 problems.warning(
                     ProblemCode.SETTING_WITHOUT_EFFECT,
                     place + "[" + key + "]",
-                    // A misspelt name may not show that its value is a secret.
-                    Secrets.masked(inputs.ofBrokers().nearest(key).orElse(key), value),
+                    SettingChecks.valueForWarning(inputs.ofBrokers().nearest(key), value),
                     "no value, since all listeners are PLAINTEXT",
                     fix);
               }

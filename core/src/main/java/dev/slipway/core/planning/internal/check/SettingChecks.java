@@ -127,6 +127,18 @@ public final class SettingChecks {
             });
   }
 
+  /**
+   * Returns the value of a setting for a warning, which is logged. A misspelt or unknown name may
+   * not show that its value is a secret.
+   *
+   * @param nearest the name of the known setting that is probably meant
+   */
+  static String valueForWarning(Optional<String> nearest, String value) {
+    return nearest
+        .map(name -> Secrets.masked(name, value))
+        .orElse(value.matches("-?\\d{1,3}|true|false") ? value : Secrets.MASK);
+  }
+
   private void unknown(
       String place,
       String specified,
@@ -135,8 +147,7 @@ public final class SettingChecks {
       SettingsCatalog catalog,
       String server) {
     Optional<String> nearest = catalog.nearest(key);
-    // Warnings are logged, and a misspelt name may not show that its value is a secret.
-    String value = Secrets.masked(nearest.orElse(key), specified);
+    String value = valueForWarning(nearest, specified);
     Optional<String> successor = RemovedSettings.instead(key, catalog);
     if (successor.isPresent()) {
       problems.warning(

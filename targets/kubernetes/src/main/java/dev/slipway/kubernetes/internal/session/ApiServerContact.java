@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -9,18 +11,25 @@ import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.utils.URLUtils;
+import java.io.IOException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first request of an operation. Later requests are repeated for minutes, since an API server
  * can restart. One that has never responded more likely has a wrong address.
  */
 public final class ApiServerContact {
-  private static final Duration LIMIT = Duration.ofSeconds(7);
+  private static final Timeout LIMIT = Timeout.adaptive(Duration.ofSeconds(7));
+
+  /** The statuses with which a proxy reports that it can't reach the server. */
+  private static final Set<Integer> OF_PROXY = Set.of(502, 504);
 
   private ApiServerContact() {}
 
@@ -30,10 +39,17 @@ public final class ApiServerContact {
    * @throws ApplyException if there is none within seven seconds
    */
   public static void require(KubernetesClient client) {
-    require(client, Deadline.adaptive(LIMIT));
+    require(client, LIMIT);
   }
 
-  static void require(KubernetesClient client, Deadline deadline) {
+  /** Waits for a response, and repeats a failed request only within the limit of the operation. */
+  static void require(KubernetesClient client, Timeout ofOperation) {
+    Deadline deadline = LIMIT.start();
+    boolean isShorter = ofOperation.duration().compareTo(LIMIT.duration()) < 0;
+    require(client, deadline, isShorter ? ofOperation.start() : deadline);
+  }
+
+  static void require(KubernetesClient client, Deadline deadline, Deadline retries) {
     // The retries of the client would hide the cause for 20 s. The copy shares its connections.
     HttpClient http =
         client
@@ -46,14 +62,17 @@ public final class ApiServerContact {
             .build();
     String address = client.getMasterUrl().toString();
     try {
-      deadline.retryRequest(() -> request(http, address, deadline), cause -> true);
+      retries.retryRequest(() -> request(http, address, deadline), cause -> !isUntrusted(cause));
     } catch (ExecutionException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw new NotReadyException("the wait for the API server was interrupted", List.of(), e);
       }
-      throw failure(address, ApiServerError.rootCause(e).toString(), e);
+      throw failure(address, PrintableText.of(ApiServerError.rootCause(e).toString()), e);
     } catch (TimeoutException e) {
-      throw failure(address, "no response within " + deadline.limit().toSeconds() + " s", e);
+      throw failure(
+          address,
+          "no response within " + deadline.limit().toSeconds() + " s" + deadline.extension(),
+          e);
     }
   }
 
@@ -64,10 +83,20 @@ public final class ApiServerContact {
             http.newHttpRequestBuilder().uri(URLUtils.join(address, "version")).build(),
             String.class);
     try {
-      return deadline.await(response).code();
+      int status = deadline.await(response).code();
+      if (OF_PROXY.contains(status)) {
+        throw new ExecutionException(new IOException("a proxy returns the status " + status));
+      }
+      return status;
     } finally {
       response.cancel(true);
     }
+  }
+
+  /** Checks whether the server has an untrusted certificate. Another attempt would fail too. */
+  private static boolean isUntrusted(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof CertificateException || isUntrusted(failure.getCause()));
   }
 
   private static ApplyException failure(String address, String reason, Exception cause) {

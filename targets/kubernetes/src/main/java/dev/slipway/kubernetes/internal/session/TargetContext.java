@@ -46,7 +46,7 @@ public final class TargetContext {
    */
   public KubernetesClient client() {
     if (!responded) {
-      ApiServerContact.require(options.client());
+      ApiServerContact.require(options.client(), options.limit());
       responded = true;
     }
     return options.client();

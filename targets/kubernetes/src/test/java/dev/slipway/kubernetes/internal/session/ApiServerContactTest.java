@@ -27,7 +27,9 @@ class ApiServerContactTest {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         KubernetesClient client = client(silent.getLocalPort())) {
       assertThatThrownBy(
-              () -> ApiServerContact.require(client, Deadline.exact(Duration.ofSeconds(1))))
+              () ->
+                  ApiServerContact.require(
+                      client, Deadline.exact(Duration.ofSeconds(1)), Deadline.never()))
           .isInstanceOfSatisfying(
               ApplyException.class,
               e -> {
@@ -43,21 +45,28 @@ class ApiServerContactTest {
   @ParameterizedTest
   @ValueSource(ints = {200, 403, 503})
   void acceptsAnyResponseAtOnce(int status) throws IOException {
+    assertThat(requestsUntilResponse(status)).isEqualTo(1);
+  }
+
+  @Test
+  void repeatsRequestThatOnlyProxyAnswers() throws IOException {
+    assertThat(requestsUntilResponse(502, 504, 200)).isEqualTo(3);
+  }
+
+  private static int requestsUntilResponse(int... statuses) throws IOException {
     AtomicInteger requests = new AtomicInteger();
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/version",
         exchange -> {
-          requests.incrementAndGet();
-          exchange.sendResponseHeaders(status, -1);
+          exchange.sendResponseHeaders(statuses[requests.getAndIncrement()], -1);
           exchange.close();
         });
     server.start();
     try (KubernetesClient client = client(server.getAddress().getPort())) {
-      ApiServerContact.require(client, Deadline.exact(Duration.ofMinutes(5)));
-
-      assertThat(requests).hasValue(1);
+      ApiServerContact.require(client, Deadline.exact(Duration.ofMinutes(5)), Deadline.never());
+      return requests.get();
     } finally {
       server.stop(0);
     }
