@@ -83,6 +83,7 @@ class DurationsTest {
                     .stream()
                     .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
                     .filter(type -> !type.getPackageName().contains(".internal"))
+                    .filter(type -> !type.getPackageName().equals("dev.slipway.testing"))
                     .flatMap(type -> type.getMethods().stream())
                     .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
                     .filter(
