@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
+import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Until;
 import java.util.ArrayList;
