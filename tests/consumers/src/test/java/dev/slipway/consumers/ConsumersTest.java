@@ -24,9 +24,7 @@ class ConsumersTest {
       strings = {
         "spring-boot-4.0",
         "avro",
-        "connect",
         "clients-4.4",
-        "embedded",
         "kubernetes",
         "mesh-istio",
         "monitoring",
@@ -57,6 +55,8 @@ class ConsumersTest {
         "spring-boot-3.5",
         "quarkus",
         "backup",
+        "connect",
+        "embedded",
         "clients-3.1",
         "clients-3.0",
         "clients-3.9",
