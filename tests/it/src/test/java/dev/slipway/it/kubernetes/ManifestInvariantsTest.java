@@ -25,8 +25,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,10 +52,17 @@ class ManifestInvariantsTest {
   void readsBackEqualObjects(ManifestCase manifestCase) {
     Manifests manifests = manifestCase.manifests();
 
-    Object read = new KubernetesSerialization().unmarshal(manifests.toYaml());
+    KubernetesSerialization serialization = new KubernetesSerialization();
 
-    assertThat(new ArrayList<Object>((Collection<?>) read))
-        .isEqualTo(new ArrayList<Object>(manifests.objects()));
+    List<?> read = serialization.unmarshal(manifests.toYaml());
+
+    assertThat(read).hasSameSizeAs(manifests.objects());
+    for (int i = 0; i < read.size(); i++) {
+      Object rendered = manifests.objects().get(i);
+      // The client has classes for some kinds that are rendered as generic resources.
+      Object same = serialization.convertValue(read.get(i), rendered.getClass());
+      assertThat(same).isEqualTo(rendered);
+    }
   }
 
   @ParameterizedTest
