@@ -14,6 +14,7 @@ import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.NestedJars;
 import dev.slipway.testing.OtherJvm;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.Closeable;
 import java.io.File;
@@ -158,6 +159,7 @@ class BackupTest {
   }
 
   @Test
+  @Repeat
   void restoresIntoAnotherKafkaVersion() throws Exception {
     List<BackupProgress> reported = new ArrayList<>();
 

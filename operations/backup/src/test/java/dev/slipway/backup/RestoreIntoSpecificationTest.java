@@ -11,6 +11,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +51,7 @@ class RestoreIntoSpecificationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void treatsSpecifiedTopicsLikeOthersAfterInterruption(boolean kraft, @TempDir Path folder)
       throws Exception {
     long old = Instant.now().minus(Duration.ofHours(2)).toEpochMilli();

@@ -148,6 +148,7 @@ class UnusualEnvironmentsTest {
 
   /** Tests users like those of containers with arbitrary user ids and a common temporary folder. */
   @Test
+  @Repeat
   void runsForUsersWithoutNameAndHome(@TempDir Path temp) throws Exception {
     assumeThat(new UnixSystem().getUid()).as("only root can run programs as another user").isZero();
     Path open = Files.createDirectory(temp.resolve("tmp"));

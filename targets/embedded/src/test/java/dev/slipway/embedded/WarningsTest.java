@@ -7,6 +7,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.testing.LoggedWarnings;
+import dev.slipway.testing.Repeat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,6 +86,7 @@ class WarningsTest {
 
   @Tag("thorough")
   @Test
+  @Repeat
   void logsOnceForAllPhasesOfMigration(@TempDir Path folder) {
     EmbeddedTarget target = TARGET.dataIn(folder);
     ClusterSpec kraft = MISSPELT.toBuilder().kraft(nodes -> nodes.controllers(1)).build();

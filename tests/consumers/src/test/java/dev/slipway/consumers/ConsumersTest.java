@@ -20,17 +20,7 @@ class ConsumersTest {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "spring-boot-4.0",
-        "avro",
-        "clients-4.4",
-        "kubernetes",
-        "mesh-istio",
-        "monitoring",
-        "no-clients",
-        "strimzi"
-      })
+  @ValueSource(strings = {"spring-boot-4.0", "avro", "clients-4.4", "kubernetes", "no-clients"})
   void runsWithClassPathOf(ConsumerProject project) throws Exception {
     project.test();
   }
@@ -61,7 +51,10 @@ class ConsumersTest {
         "clients-3.0",
         "clients-3.9",
         "manifests",
-        "mesh-osm"
+        "mesh-istio",
+        "mesh-osm",
+        "monitoring",
+        "strimzi"
       })
   void runsWithSimilarClassPathOf(ConsumerProject project) throws Exception {
     project.test();

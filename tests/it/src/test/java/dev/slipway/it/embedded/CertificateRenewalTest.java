@@ -171,6 +171,7 @@ class CertificateRenewalTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Repeat
   void startsInMovedFolderAfterRenewal(boolean kraft, @TempDir Path temp) throws Exception {
     ClusterSpec spec =
         (kraft ? cluster("moved").kraft() : cluster("moved").zookeeper(1))

@@ -425,6 +425,7 @@ class ReuseTest {
 
   @Test
   @Tag("thorough")
+  @Repeat
   void stopsNodesOnlyWithoutOtherRuns() throws Exception {
     Path folder;
     try (EmbeddedDeployment kafka = deploy(spec)) {

@@ -21,6 +21,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
@@ -193,6 +194,7 @@ class VerifyFailuresTest {
   }
 
   @Test
+  @Repeat
   void reportsPausedBroker() {
     kafka.broker(2).pause();
 

@@ -12,6 +12,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.render.OwnerObject;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
@@ -150,6 +151,7 @@ class DeployedClusterTest {
    */
   @Test
   @Order(5)
+  @Repeat
   void ignoresObjectsInTerminatingNamespace() {
     ClusterSpec other =
         cluster(NAME)

@@ -238,6 +238,7 @@ class FaultsClusterTest {
   }
 
   @Test
+  @Repeat
   void reportsUnschedulablePod() {
     ClusterSpec spec =
         cluster("fault-place")

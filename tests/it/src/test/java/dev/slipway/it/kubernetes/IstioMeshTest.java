@@ -229,6 +229,7 @@ class IstioMeshTest {
 
   @Test
   @Order(7)
+  @Repeat
   void restartsBrokersWithoutRecordLoss() {
     Map<String, String> before = podStates();
 

@@ -244,6 +244,7 @@ class LoadBalancerClusterTest {
 
   @Test
   @Order(7)
+  @Repeat
   void reportsServiceWithoutAddress() {
     real.client()
         .services()

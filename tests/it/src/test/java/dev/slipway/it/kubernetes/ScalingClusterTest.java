@@ -15,6 +15,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -262,6 +263,7 @@ class ScalingClusterTest {
 
   @Test
   @Order(5)
+  @Repeat
   void refusesRebalanceWhileBrokerIsDown() {
     kafka.broker(1).stop();
 

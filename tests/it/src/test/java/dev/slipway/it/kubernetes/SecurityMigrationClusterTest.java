@@ -40,6 +40,7 @@ class SecurityMigrationClusterTest {
   }
 
   @Test
+  @Repeat
   void revertsSingleNode() throws Exception {
     ClusterSpec plaintext =
         cluster(real.registerNamespace("from-tls"))

@@ -8,6 +8,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.mesh.ObservedPod;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.TestCluster;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
@@ -26,6 +27,7 @@ class RevisionTagMeshTest {
   private static final String REVISION = "istio.io/rev";
 
   @Test
+  @Repeat
   void joinsTaggedRevision() {
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {
       MutatingWebhookConfiguration tag = client.resource(tag(client)).serverSideApply();
