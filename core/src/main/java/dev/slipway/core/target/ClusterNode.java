@@ -48,6 +48,16 @@ public interface ClusterNode {
   void stop();
 
   /**
+   * Stops the node gracefully if it is running, and starts it.
+   *
+   * @throws NotReadyException if it doesn't stop or start in time
+   */
+  default void restart() {
+    stop();
+    start();
+  }
+
+  /**
    * Ends the node abruptly, like a crash. Does nothing if it isn't running.
    *
    * @throws IllegalStateException if other nodes run in the same process and would end too
