@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 public final class ServiceProcess implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(25);
   private static final Duration RESPONSE = Duration.ofMinutes(2);
+  private static final Duration EXIT = Duration.ofSeconds(1);
+  private static final String HEAP = "512m";
+  private static final String OUT_OF_MEMORY = "Terminating due to java.lang.OutOfMemoryError";
 
   private final String name;
   private final PortReservations ports = PortReservations.open();
@@ -33,6 +36,7 @@ public final class ServiceProcess implements AutoCloseable {
   private final ClusterDirectory folder;
   private final ChildLaunch launch;
   private final Process process;
+  private volatile boolean closed;
 
   /**
    * Launches the JVM, which then waits for {@link #run}.
@@ -49,7 +53,7 @@ public final class ServiceProcess implements AutoCloseable {
       created.letNativeLibrariesLoad(
           List.of(UserTempFolder.ofThisUser(), bundle.tempFolderBeside()));
       folder = created;
-      launch = new ChildLaunch(name, bundle, folder, "512m", options.apply(port), failure -> {});
+      launch = new ChildLaunch(name, bundle, folder, HEAP, options.apply(port), failure -> {});
       process = launch.start();
     } catch (IOException | RuntimeException e) {
       ports.close();
@@ -96,12 +100,36 @@ public final class ServiceProcess implements AutoCloseable {
       throw failure("has ended");
     }
     boolean inTime = limit.until(INTERVAL, () -> !process.isAlive() || responds(healthPath, limit));
-    if (!process.isAlive()) {
-      throw failure("has ended with exit code " + process.exitValue());
-    }
+    checkAlive();
     if (!inTime) {
       throw failure("does not respond within " + time.toSeconds() + " s" + limit.extension());
     }
+  }
+
+  /**
+   * Checks that the JVM runs.
+   *
+   * @throws NotReadyException with the reason if it has ended
+   */
+  public void checkAlive() {
+    if (process.isAlive()) {
+      return;
+    }
+    if (closed) {
+      throw failure("is closed");
+    }
+    throw failure(
+        lastLogLines().stream().anyMatch(line -> line.contains(OUT_OF_MEMORY))
+            ? "has run out of memory (-Xmx" + HEAP + "), and has ended"
+            : "has ended with exit code " + process.exitValue());
+  }
+
+  public boolean isClosed() {
+    return closed;
+  }
+
+  public List<String> lastLogLines() {
+    return LogTail.of(log());
   }
 
   private boolean responds(String path, Deadline limit) {
@@ -122,6 +150,9 @@ public final class ServiceProcess implements AutoCloseable {
     try {
       return request(method, path, json, RESPONSE);
     } catch (IOException e) {
+      // The connections of a JVM close before its end is known.
+      Deadline.adaptive(EXIT).until(INTERVAL, () -> !process.isAlive());
+      checkAlive();
       throw failure("does not respond: " + e.getMessage());
     }
   }
@@ -155,17 +186,21 @@ public final class ServiceProcess implements AutoCloseable {
   public NotReadyException failure(String reason) {
     return new NotReadyException(
         name + " has failed",
-        List.of(
-            new NotReadyException.NodeFailure(name, reason, log().toString(), LogTail.of(log()))));
+        List.of(new NotReadyException.NodeFailure(name, reason, log().toString(), lastLogLines())));
   }
 
   @Override
   public void close() {
+    closed = true;
     process.destroyForcibly().onExit().join();
     folder.close();
     ports.close();
   }
 
   /** The status and the body of a response. */
-  public record Response(int status, String body) {}
+  public record Response(int status, String body) {
+    public boolean isSuccess() {
+      return status < HttpURLConnection.HTTP_BAD_REQUEST;
+    }
+  }
 }
