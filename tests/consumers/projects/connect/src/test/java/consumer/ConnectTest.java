@@ -13,11 +13,14 @@ import dev.slipway.testkit.TestTopic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.provider.ConfigProvider;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +76,13 @@ class ConnectTest {
     client.awaitNoLag("connect-sink", lines.name());
     assertEquals(List.of("tea", "milk"), Files.readAllLines(sink));
     connect.delete("source");
-    connect.delete("sink");
+  }
+
+  @AfterAll
+  static void hasNoConnectorOfATest(KafkaConnect connect) throws IOException {
+    try (InputStream names = URI.create(connect.url() + "/connectors").toURL().openStream()) {
+      assertEquals("[]", new String(names.readAllBytes(), StandardCharsets.UTF_8));
+    }
   }
 
   @Test
