@@ -13,19 +13,26 @@ import java.util.concurrent.TimeUnit;
 final class ClusterPoller implements AutoCloseable {
   private final EventStream events;
   private final StatusView status;
+  private final LatestRecords latest;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   ClusterPoller(Deployment deployment, RecordText texts, StatusView status, EventStream events) {
     this.events = events;
     this.status = status;
+    this.latest = new LatestRecords(texts);
     PageClients clients = new PageClients(deployment);
     TopicsView topics = new TopicsView(clients);
     poll("status", Duration.ofSeconds(1), status::read, () -> {});
     poll("listeners", Duration.ofSeconds(10), status::listeners, clients::closeAdmin);
     poll("topics", Duration.ofMillis(500), topics::read, () -> {});
+    poll("counts", Duration.ofSeconds(1), new CountsView(clients, topics)::read, () -> {});
     poll("groups", Duration.ofSeconds(1), new GroupsView(clients, topics)::read, () -> {});
-    RecordsView records = new RecordsView(clients, topics, texts);
+    RecordsView records = new RecordsView(clients, topics, latest);
     poll("records", Duration.ofMillis(100), records::read, records::close);
+  }
+
+  LatestRecords latest() {
+    return latest;
   }
 
   private void poll(String name, Duration interval, Callable<Object> section, Runnable end) {

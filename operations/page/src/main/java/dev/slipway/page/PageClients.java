@@ -112,6 +112,8 @@ final class PageClients {
             2 * REQUEST_MILLIS,
             "reconnect.backoff.ms",
             500,
+            "reconnect.backoff.max.ms",
+            500,
             "metadata.max.age.ms",
             10_000));
     return settings;

@@ -1,10 +1,8 @@
 package dev.slipway.page;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +18,17 @@ import org.jspecify.annotations.Nullable;
  * person can read them. For use by one thread.
  */
 final class RecordsView {
-  private static final int MOST_RECORDS = 100;
   private static final int MOST_PARTITIONS = 1_000;
 
   private final PageClients clients;
   private final TopicsView topics;
-  private final RecordText texts;
-
-  /**
-   * The records, those of the latest read first. Producers choose timestamps, so these order only
-   * the records of one read.
-   */
-  private final Deque<Shown> latest = new ArrayDeque<>();
-
+  private final LatestRecords latest;
   private final Map<TopicPartition, Long> positions = new HashMap<>();
   private final Map<String, Uuid> ids = new HashMap<>();
   private @Nullable Consumer<byte[], byte[]> consumer;
 
-  RecordsView(PageClients clients, TopicsView topics, RecordText texts) {
-    this.texts = texts;
+  RecordsView(PageClients clients, TopicsView topics, LatestRecords latest) {
+    this.latest = latest;
     this.clients = clients;
     this.topics = topics;
   }
@@ -55,10 +45,11 @@ final class RecordsView {
     if (!ends.isEmpty()) {
       List<ConsumerRecord<byte[], byte[]>> arrived = new ArrayList<>();
       assigned(ends).poll(Duration.ofMillis(100)).forEach(arrived::add);
+      // Producers choose timestamps, so these order only the records of one read.
       arrived.sort(Comparator.comparingLong(ConsumerRecord::timestamp));
       arrived.forEach(this::add);
     }
-    return latest.stream().map(Shown::fields).toList();
+    return latest.containing(new SearchText(""));
   }
 
   /** Removes what was read of topics that were deleted and created again. */
@@ -68,7 +59,7 @@ final class RecordsView {
           Uuid former = ids.put(topic, id);
           if (former != null && !former.equals(id)) {
             positions.keySet().removeIf(partition -> partition.topic().equals(topic));
-            latest.removeIf(record -> record.topic().equals(topic));
+            latest.remove(topic);
           }
         });
     ids.keySet().retainAll(present.keySet());
@@ -82,7 +73,7 @@ final class RecordsView {
     }
     ends.forEach(
         (partition, end) -> {
-          long first = Math.max(0, end - MOST_RECORDS);
+          long first = Math.max(0, end - LatestRecords.MOST_RECORDS);
           if (positions.getOrDefault(partition, -1L) < first) {
             reader.seek(partition, first);
             positions.put(partition, first);
@@ -94,10 +85,7 @@ final class RecordsView {
   private void add(ConsumerRecord<byte[], byte[]> record) {
     positions.merge(
         new TopicPartition(record.topic(), record.partition()), record.offset() + 1, Math::max);
-    latest.addFirst(new Shown(record.topic(), texts.of(record, "")));
-    if (latest.size() > MOST_RECORDS) {
-      latest.removeLast();
-    }
+    latest.add(record);
   }
 
   void close() {
@@ -105,6 +93,4 @@ final class RecordsView {
       consumer.close(Duration.ZERO);
     }
   }
-
-  private record Shown(String topic, Map<String, Object> fields) {}
 }

@@ -47,24 +47,30 @@ final class ServedPage implements ClusterPage {
       } finally {
         updatePoller();
       }
-    } else if (path.equals("records")) {
-      events.respond(
-          exchange,
-          new TopicRequests(deployment, texts)
-              .records(TopicRequests.fields(exchange.getRequestURI().getRawQuery())));
-    } else if (path.equals("topic")) {
-      events.respond(
-          exchange,
-          new TopicRequests(deployment, texts)
-              .details(TopicRequests.fields(exchange.getRequestURI().getRawQuery())));
     } else if (path.startsWith("log/")) {
       LoopbackServer.respond(
           exchange,
           "text/plain",
           status.log(path.substring("log/".length())).getBytes(StandardCharsets.UTF_8));
     } else {
-      throw new NoSuchElementException("no such file");
+      events.respond(
+          exchange, query(path, TopicRequests.fields(exchange.getRequestURI().getRawQuery())));
     }
+  }
+
+  private Object query(String path, Map<String, String> query) {
+    TopicRequests requests = new TopicRequests(deployment, texts);
+    return switch (path) {
+      case "latest" -> Map.of("records", latest().containing(TopicRequests.text(query)));
+      case "records" -> requests.records(query);
+      case "record" -> requests.record(query, latest());
+      case "topic" -> requests.details(query);
+      default -> throw new NoSuchElementException("no such file");
+    };
+  }
+
+  private synchronized LatestRecords latest() {
+    return poller == null ? new LatestRecords(texts) : poller.latest();
   }
 
   private void post(String path, HttpExchange exchange) throws IOException {

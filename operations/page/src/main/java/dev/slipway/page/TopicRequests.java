@@ -16,9 +16,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -49,12 +51,40 @@ record TopicRequests(Deployment deployment, RecordText texts) {
   Object records(Map<String, String> query) {
     return withClients(
         clients -> {
-          try (TopicSearch search =
-              new TopicSearch(
-                  clients, texts, topic(query), query.getOrDefault("text", "").strip())) {
-            return search.before(query.getOrDefault("before", ""));
+          try (TopicSearch search = new TopicSearch(clients, texts, topic(query))) {
+            return search.before(query.getOrDefault("before", ""), text(query));
           }
         });
+  }
+
+  /** Returns the whole of one record. It is read again unless it is among the latest. */
+  Object record(Map<String, String> query, LatestRecords latest) {
+    RecordId id =
+        new RecordId(
+            new TopicPartition(topic(query), (int) number(query, "partition", "\\d{1,9}")),
+            number(query, "offset", "\\d{1,18}"),
+            query.getOrDefault("time", ""));
+    return texts.of(latest.find(id).orElseGet(() -> read(id)), "", Integer.MAX_VALUE);
+  }
+
+  private ConsumerRecord<byte[], byte[]> read(RecordId id) {
+    return withClients(
+        clients -> {
+          try (TopicSearch search = new TopicSearch(clients, texts, id.partition().topic())) {
+            return search.find(id);
+          }
+        });
+  }
+
+  static SearchText text(Map<String, String> query) {
+    return new SearchText(query.getOrDefault("text", ""));
+  }
+
+  private static long number(Map<String, String> query, String name, String digits) {
+    return Optional.ofNullable(query.get(name))
+        .filter(number -> number.matches(digits))
+        .map(Long::valueOf)
+        .orElseThrow(() -> new NoSuchElementException("There is no such " + name + "."));
   }
 
   /** Returns the settings that aren't Kafka's defaults, and the ACLs that apply to the topic. */
@@ -139,7 +169,7 @@ record TopicRequests(Deployment deployment, RecordText texts) {
         .orElseThrow(() -> new NoSuchElementException("There is no such topic."));
   }
 
-  private Object withClients(Request request) {
+  private <T> T withClients(Request<T> request) {
     PageClients clients = new PageClients(deployment);
     try {
       return request.with(clients);
@@ -153,7 +183,7 @@ record TopicRequests(Deployment deployment, RecordText texts) {
     }
   }
 
-  private interface Request {
-    Object with(PageClients clients) throws ExecutionException, InterruptedException;
+  private interface Request<T> {
+    T with(PageClients clients) throws ExecutionException, InterruptedException;
   }
 }

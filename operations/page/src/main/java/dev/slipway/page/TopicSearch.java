@@ -22,12 +22,16 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads one page of the records of a topic that contain a text, from the end backwards. For one
- * request.
+ * Reads one record of a topic, or one page of those that contain a text, from the end backwards.
+ * For one request.
  */
 final class TopicSearch implements AutoCloseable {
   private static final int PAGE = 50;
   private static final int LARGEST_WINDOW = 20_000;
+
+  /** The characters of a text in a page. Most records are shorter, and open without a request. */
+  private static final int LONGEST_TEXT = 4_096;
+
   private static final Duration SEARCH = Duration.ofSeconds(3);
   private static final Duration READ = Duration.ofSeconds(15);
   private static final Duration POLL = Duration.ofMillis(100);
@@ -36,43 +40,37 @@ final class TopicSearch implements AutoCloseable {
   private final Consumer<byte[], byte[]> committed;
   private final RecordText texts;
   private final String topic;
-  private final String text;
   private final Deadline limit = Deadline.exact(READ);
 
-  TopicSearch(PageClients clients, RecordText texts, String topic, String text) {
+  TopicSearch(PageClients clients, RecordText texts, String topic) {
     this.texts = texts;
     this.all = clients.newConsumer(false);
     this.committed = clients.newConsumer(true);
     this.topic = topic;
-    this.text = text;
   }
 
   /**
    * Returns the records, the latest first, and the position of the next page. That is empty at the
-   * beginning of the topic. A search that takes long returns fewer records.
+   * beginning of the topic. A search that takes long returns fewer records. Partitions without a
+   * leader are left out and named.
    *
    * @param position the position from an earlier page; empty for the end of the topic
    */
-  Map<String, Object> before(String position) {
-    List<TopicPartition> partitions =
-        Objects.requireNonNullElse(all.partitionsFor(topic), List.<PartitionInfo>of()).stream()
-            .map(partition -> new TopicPartition(topic, partition.partition()))
-            .sorted(Comparator.comparingInt(TopicPartition::partition))
-            .toList();
-    if (partitions.isEmpty()) {
-      throw new NoSuchElementException("There is no such topic.");
-    }
-    Map<TopicPartition, Long> starts = all.beginningOffsets(partitions);
+  Map<String, Object> before(String position, SearchText text) {
+    List<PartitionInfo> infos = partitions();
+    List<TopicPartition> partitions = infos.stream().map(this::partitionOf).toList();
+    List<TopicPartition> readable =
+        infos.stream().filter(TopicSearch::hasLeader).map(this::partitionOf).toList();
+    Map<TopicPartition, Long> starts = all.beginningOffsets(readable);
     Map<TopicPartition, Long> ends =
-        position.isEmpty() ? all.endOffsets(partitions) : parsed(position, partitions);
+        position.isEmpty() ? all.endOffsets(readable) : parsed(position, partitions);
     List<Log> logs =
         partitions.stream()
             .map(
-                partition ->
-                    new Log(
-                        partition,
-                        starts.getOrDefault(partition, 0L),
-                        ends.getOrDefault(partition, 0L)))
+                partition -> {
+                  long end = ends.getOrDefault(partition, 0L);
+                  return new Log(partition, starts.getOrDefault(partition, end), end);
+                })
             .toList();
     List<ConsumerRecord<byte[], byte[]>> page = new ArrayList<>();
     Deadline search = Deadline.exact(SEARCH);
@@ -80,7 +78,7 @@ final class TopicSearch implements AutoCloseable {
       List<Log> unread =
           logs.stream().filter(log -> log.found.isEmpty() && log.searchedFrom > log.start).toList();
       if (!unread.isEmpty() && !search.passed()) {
-        search(unread, window);
+        search(unread, window, text);
         window = Math.min(LARGEST_WINDOW, 2 * window);
         continue;
       }
@@ -96,12 +94,39 @@ final class TopicSearch implements AutoCloseable {
     return Map.of(
         "records",
         withTransactions(page),
+        "leaderless",
+        infos.stream().filter(info -> !hasLeader(info)).map(PartitionInfo::partition).toList(),
         "older",
         logs.stream().allMatch(log -> log.position() <= log.start)
             ? ""
             : logs.stream()
                 .map(log -> Long.toString(log.position()))
                 .collect(Collectors.joining(",")));
+  }
+
+  ConsumerRecord<byte[], byte[]> find(RecordId id) {
+    TopicPartition partition = id.partition();
+    List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
+    if (partition.partition() < partitions().size()
+        && id.offset() < all.endOffsets(List.of(partition)).getOrDefault(partition, 0L)) {
+      read(all, Map.of(partition, new Range(id.offset(), id.offset() + 1)), found::add);
+    }
+    return found.stream()
+        .filter(id::matches)
+        .findFirst()
+        .orElseThrow(() -> new NoSuchElementException("The record has been deleted."));
+  }
+
+  private List<PartitionInfo> partitions() {
+    List<PartitionInfo> partitions = all.partitionsFor(topic);
+    if (partitions == null || partitions.isEmpty()) {
+      throw new NoSuchElementException("There is no such topic.");
+    }
+    return partitions.stream().sorted(Comparator.comparingInt(PartitionInfo::partition)).toList();
+  }
+
+  private static boolean hasLeader(PartitionInfo partition) {
+    return partition.leader() != null && !partition.leader().isEmpty();
   }
 
   private static Map<TopicPartition, Long> parsed(
@@ -118,7 +143,7 @@ final class TopicSearch implements AutoCloseable {
   }
 
   /** Searches the offsets before those that are searched already, and keeps the last results. */
-  private void search(List<Log> logs, int window) {
+  private void search(List<Log> logs, int window, SearchText text) {
     Map<TopicPartition, Log> byPartition =
         logs.stream().collect(Collectors.toMap(log -> log.partition, log -> log));
     Map<TopicPartition, Range> ranges =
@@ -170,7 +195,8 @@ final class TopicSearch implements AutoCloseable {
             record ->
                 texts.of(
                     record,
-                    isOpen.test(record) ? "open" : aborted.contains(key(record)) ? "aborted" : ""))
+                    isOpen.test(record) ? "open" : aborted.contains(key(record)) ? "aborted" : "",
+                    LONGEST_TEXT))
         .toList();
   }
 
@@ -200,6 +226,10 @@ final class TopicSearch implements AutoCloseable {
 
   private static TopicPartition partition(ConsumerRecord<?, ?> record) {
     return new TopicPartition(record.topic(), record.partition());
+  }
+
+  private TopicPartition partitionOf(PartitionInfo info) {
+    return new TopicPartition(topic, info.partition());
   }
 
   private static List<Long> key(ConsumerRecord<?, ?> record) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -34,7 +35,7 @@ final class TopicsView {
   private static final int MOST_READ_TOPICS = 2_000;
 
   private final PageClients clients;
-  private volatile Offsets offsets = new Offsets(Map.of(), Map.of());
+  private volatile Offsets offsets = new Offsets(List.of(), Map.of(), Set.of());
 
   TopicsView(PageClients clients) {
     this.clients = clients;
@@ -101,12 +102,13 @@ final class TopicsView {
   private void readEnds(List<TopicDescription> topics) {
     Map<TopicPartition, Long> next = new HashMap<>();
     Offsets before = offsets;
+    Map<String, Uuid> ids = before.ids();
     Map<TopicPartition, OffsetSpec> withLeader = new HashMap<>();
     for (TopicDescription topic : topics) {
       for (TopicPartitionInfo info : topic.partitions()) {
         TopicPartition partition = new TopicPartition(topic.name(), info.partition());
         Optional.ofNullable(before.ends().get(partition))
-            .filter(former -> topic.topicId().equals(before.ids().get(topic.name())))
+            .filter(former -> topic.topicId().equals(ids.get(topic.name())))
             .ifPresent(former -> next.put(partition, former));
         if (id(info.leader()) >= 0) {
           withLeader.put(partition, OffsetSpec.latest());
@@ -120,11 +122,7 @@ final class TopicsView {
             partition ->
                 PageClients.ifAvailable(ends.partitionResult(partition))
                     .ifPresent(end -> next.put(partition, end.offset())));
-    offsets =
-        new Offsets(
-            next,
-            topics.stream()
-                .collect(Collectors.toMap(TopicDescription::name, TopicDescription::topicId)));
+    offsets = new Offsets(topics, next, withLeader.keySet());
   }
 
   private Map<String, Object> partition(String topic, TopicPartitionInfo info) {
@@ -165,6 +163,14 @@ final class TopicsView {
     return nodes.stream().map(Node::id).sorted().toList();
   }
 
-  /** The end offsets of partitions, and the ids of their topics. */
-  record Offsets(Map<TopicPartition, Long> ends, Map<String, Uuid> ids) {}
+  /** The topics, the end offsets of their partitions, and the partitions that have a leader. */
+  record Offsets(
+      List<TopicDescription> topics,
+      Map<TopicPartition, Long> ends,
+      Set<TopicPartition> withLeader) {
+    Map<String, Uuid> ids() {
+      return topics.stream()
+          .collect(Collectors.toMap(TopicDescription::name, TopicDescription::topicId));
+    }
+  }
 }

@@ -57,23 +57,35 @@ class PageTest {
                         brokers
                             .brokers(3)
                             .topic("orders", topic -> topic.partitions(3))
-                            .topic("payments"))
+                            .topic(
+                                "payments",
+                                topic ->
+                                    topic
+                                        .partitions(3)
+                                        .replicas(1)
+                                        .setting("min.insync.replicas", "1")))
                 .deployTo(EmbeddedTarget.create().oneProcessPerNode())) {
       TimeLimit opening = TimeLimit.in(Until.LIMIT);
       browser.open(kafka.page().url());
       browser.await("nodes", "shop-zookeeper-2");
       System.out.println("The page shows the nodes after " + opening.elapsed().toMillis() + " ms");
       browser.await("nodes", "broker, controller");
+      for (int partition = 0; partition < 3; partition++) {
+        send(
+            kafka, new ProducerRecord<>("payments", partition, "order-" + (partition + 1), "paid"));
+      }
+      browser.await("records", "payments-0", "payments-1", "payments-2");
       for (int order = 1; order <= 3; order++) {
         send(
             kafka,
             new ProducerRecord<>("orders", 0, "order-" + order, "{\"quantity\": " + order + "}"));
       }
       TimeLimit reading = TimeLimit.in(Until.LIMIT);
-      browser.await("records", "order-1", "{\"quantity\": 3}");
+      browser.await("records", "order-1{\"quantity\": 1}", "{\"quantity\": 3}");
       System.out.println(
           "The page shows the records after " + reading.elapsed().toMillis() + " ms");
       commit(kafka, "billing");
+      browser.await("topics", "payments33");
       browser.await("groups", "billing", "orders: 2");
       kafka.verify().orThrow();
       browser.await(
@@ -82,12 +94,16 @@ class PageTest {
 
       browser.press("kill shop-broker-1");
       browser.await("nodes", "stopped: killed");
-      browser.await("topics", "under-replicated: orders-0, orders-1, orders-2");
+      browser.await("topics", "orders330, 2under-replicated: partitions 0, 1, 2");
       browser.await("groups", "orders: 2");
       browser.await("verification", "Nodes have changed since.");
       assertThat(browser.text("alerts")).isEmpty();
       assertThat(browser.evaluate("document.activeElement.ariaLabel"))
           .isEqualTo("kill shop-broker-1");
+      browser.await("topics", "no leader: partition ", "payments33");
+      browser.screen(1440, "light");
+      browser.type("#records [data-key^='orders 0 2 '] summary", "\uE007");
+      browser.await("records", "{\n  \"quantity\": 3\n}");
       Path screenshot = browser.screenshot("killed-broker");
       if (GoldenFolder.updates()) {
         Files.copy(screenshot, Path.of("../../docs/page.png"), StandardCopyOption.REPLACE_EXISTING);
@@ -96,6 +112,10 @@ class PageTest {
       assertThat(Integer.parseInt(browser.evaluate("document.documentElement.scrollWidth")))
           .isLessThanOrEqualTo(360);
       browser.screenshot("phone");
+      browser.press("Records of payments");
+      browser.await("details", "Not shown, without a leader: partition");
+      assertThat(browser.evaluate("document.querySelectorAll('#records details').length"))
+          .isEqualTo("2");
 
       browser.press("start shop-broker-1");
       Until.met(() -> !browser.text("topics").contains("under-replicated"));
@@ -128,12 +148,9 @@ class PageTest {
       send(kafka, new ProducerRecord<>("orders", "\0\1", "x".repeat(500_000)));
       commit(kafka, MARKUP);
       browser.await(
-          "records",
-          "key " + MARKUP,
-          "value\n\n" + MARKUP,
-          MARKUP + ": " + MARKUP,
-          "0x0001",
-          "… (500000 bytes)");
+          "records", "key " + MARKUP, "value\n\n" + MARKUP, MARKUP + ": " + MARKUP, "1 (0x0001)");
+      browser.type("#records [data-key^='orders 0 0 '] summary", "\uE007");
+      browser.await("records", "Headers" + MARKUP + ": " + MARKUP + "\nAuthorization: (hidden)");
       browser.await("groups", MARKUP);
       browser.await("listeners", "sasl.jaas.config=(hidden)");
       browser.press("Verify now");
@@ -152,7 +169,9 @@ class PageTest {
               "planted",
               "PRIVATE KEY",
               Files.readString(kafka.folder().resolve("tls/slipway.password")));
-      browser.type("#filter", ".*");
+      browser.type("#records [data-key^='orders 0 1 '] summary", "\uE007");
+      browser.await("records", "500,000 bytes" + "x".repeat(500_000));
+      browser.type("#filter", "planted");
       browser.await("records", "None of the latest records.");
     }
   }
