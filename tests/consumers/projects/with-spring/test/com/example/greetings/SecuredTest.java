@@ -24,7 +24,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.core.KafkaTemplate;
 
 /** Runs the application as a limited user. Spring loads its context before any test begins. */
-@SpringBootTest(properties = "spring.kafka.consumer.auto-offset-reset=earliest")
+@SpringBootTest
 @SlipwayKafka(spec = SecuredTest.Cluster.class, user = "greeter")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SecuredTest {

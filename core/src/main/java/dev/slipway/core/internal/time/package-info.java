@@ -12,6 +12,7 @@
       "dev.slipway.node.*",
       "dev.slipway.page.*",
       "dev.slipway.registry.*",
+      "dev.slipway.spring.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.testkit.*",
       "dev.slipway.verify.*"

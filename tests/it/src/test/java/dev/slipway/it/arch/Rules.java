@@ -136,6 +136,8 @@ final class Rules {
           BASE + "embedded.internal.process.ClassDataArchive.BEGUN_HERE",
           BASE + "embedded.internal.process.IdleJvms.IDLE",
           BASE + "junit5.internal.sharing.DelayedShutdown.OF_FORMER_SESSIONS",
+          BASE + "spring.ActiveApplications.BY_THREAD",
+          BASE + "spring.ActiveApplications.OFFSETS_BEFORE_LOADING",
           BASE + "testkit.internal.JvmClusters.CLUSTERS",
           BASE + "testkit.internal.JvmClusters.TARGETS",
           BASE + "testkit.internal.ClusterServers.SERVERS");
