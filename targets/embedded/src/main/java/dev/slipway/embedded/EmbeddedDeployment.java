@@ -59,6 +59,7 @@ public final class EmbeddedDeployment implements Deployment {
   private final Map<String, EmbeddedNode> nodes;
   private final NodeFailureLog failures;
   private final StartupTimings phases;
+  private final OutOfMemoryListeners outOfMemoryListeners;
   private @Nullable ClusterPlan plan;
   private @Nullable Verifier verifier;
   private boolean closed;
@@ -96,10 +97,17 @@ public final class EmbeddedDeployment implements Deployment {
     this.nodes = nodes;
     this.failures = failures;
     this.phases = phases;
+    this.outOfMemoryListeners = new OutOfMemoryListeners(name, nodes.values());
     failures.onFailure(
-        failure ->
-            Optional.ofNullable(nodes.get(failure.nodeId()))
-                .ifPresent(node -> node.died(failure.reason())));
+        failure -> {
+          Optional.ofNullable(nodes.get(failure.nodeId()))
+              .ifPresent(node -> node.died(failure.reason()));
+          outOfMemoryListeners.check();
+        });
+  }
+
+  OutOfMemoryListeners outOfMemoryListeners() {
+    return outOfMemoryListeners;
   }
 
   private static Map<String, String> client(ClusterPlan plan) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -245,6 +246,11 @@ public final class EmbeddedNode implements ClusterNode {
 
   NodeProcessSupervisor host() {
     return host;
+  }
+
+  /** Returns why the node ended unexpectedly; empty if it didn't, or has been started since. */
+  Optional<String> failure() {
+    return Optional.ofNullable(failure);
   }
 
   /** Records that the node ended unexpectedly. */

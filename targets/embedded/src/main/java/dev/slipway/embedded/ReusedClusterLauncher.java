@@ -3,6 +3,7 @@ package dev.slipway.embedded;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,7 +136,14 @@ final class ReusedClusterLauncher {
 
   private EmbeddedDeployment deployment(
       ReusedClusterInfo known, ReusedClusterClient client, NodeFailureLog failures) {
-    NodeProcessSupervisor host = client.host(known.nodes(), known.folder());
+    Supplier<ClusterPlan> planning = () -> blueprint.plan(known.folder(), known.ports());
+    NodeProcessSupervisor host =
+        client.host(
+            known.nodes(),
+            known.folder(),
+            () ->
+                new JvmMemory(options, planning.get())
+                    .heap(known.nodes().stream().map(NodeDescriptor::role).toList()));
     Map<String, EmbeddedNode> nodes = new LinkedHashMap<>();
     for (NodeDescriptor node : known.nodes()) {
       nodes.put(
@@ -142,13 +151,13 @@ final class ReusedClusterLauncher {
     }
     // Planning takes a while in a new JVM, so it is left for later if it has nothing to report.
     if (known.hasWarnings()) {
-      warnings.log(blueprint.plan(known.folder(), known.ports()));
+      warnings.log(planning.get());
     }
     LOG.info("Reusing {} in {}, running since {}", known.name(), known.folder(), known.since());
     return new EmbeddedDeployment(
         known.name(),
         known.client(),
-        () -> blueprint.plan(known.folder(), known.ports()),
+        planning,
         new SharedRuntime(known.folder(), client),
         nodes,
         failures,

@@ -12,6 +12,9 @@ interface ChildJvm {
   /** Returns the log of the JVM itself, which has all messages that belong to no single node. */
   Path hostLog();
 
+  /** Returns the value of {@code -Xmx}. */
+  String maxHeap();
+
   /**
    * Returns the callback for nodes that end unexpectedly. It is called on a thread that must not be
    * blocked.

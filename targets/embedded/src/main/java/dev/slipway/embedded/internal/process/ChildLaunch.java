@@ -46,7 +46,11 @@ record ChildLaunch(
 
   @Override
   public Path hostLog() {
-    return folder.path().resolve(name + "-host.log");
+    return hostLog(folder.path(), name);
+  }
+
+  static Path hostLog(Path folder, String name) {
+    return folder.resolve(name + "-host.log");
   }
 
   @Override

@@ -162,7 +162,8 @@ final class ChildProtocolClient {
       case "failed" -> {
         String nodeId = event.get(1);
         Path log = running.remove(nodeId);
-        report(new NodeFailure(nodeId, event.get(2), log == null ? child.hostLog() : log));
+        String reason = OutOfMemory.withFix(event.get(2));
+        report(new NodeFailure(nodeId, reason, log == null ? child.hostLog() : log));
       }
       default -> LOG.warn("{} sent an unknown event: {}", child.name(), event);
     }
@@ -189,11 +190,7 @@ final class ChildProtocolClient {
     } catch (InterruptedException e) {
       code = -1;
     }
-    end =
-        endExpected
-            ? "its JVM was ended"
-            : "%s; last lines of %s: %s"
-                .formatted(child.unexpectedExit(process, code), child.hostLog(), lastWords());
+    end = endExpected ? "its JVM was ended" : unexpectedEnd(code);
     greeting.complete(null);
     failPending();
     if (!endExpected) {
@@ -201,6 +198,14 @@ final class ChildProtocolClient {
       LOG.warn("{}: {}", child.name(), end);
     }
     running.clear();
+  }
+
+  private String unexpectedEnd(int code) {
+    return OutOfMemory.ofEnded(child, code)
+        .orElseGet(
+            () ->
+                "%s; last lines of %s: %s"
+                    .formatted(child.unexpectedExit(process, code), child.hostLog(), lastWords()));
   }
 
   private String lastWords() {

@@ -75,6 +75,11 @@ public final class NodeProcessSupervisor implements AutoCloseable {
     return living;
   }
 
+  /** Checks whether the process has been launched and has not ended. */
+  public synchronized boolean isAlive() {
+    return process != null && process.isAlive();
+  }
+
   /** Checks whether other JVMs may use the process too. */
   public boolean isReused() {
     return child.isReused();

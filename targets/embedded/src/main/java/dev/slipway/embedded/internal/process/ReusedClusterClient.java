@@ -9,11 +9,14 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A connection to the socket of a child JVM that runs without its parent. */
 public final class ReusedClusterClient implements AutoCloseable {
@@ -113,10 +116,13 @@ public final class ReusedClusterClient implements AutoCloseable {
   /**
    * Returns the supervisor of the running nodes, by which they can be stopped and started.
    *
-   * @param hostLog the log of the child JVM itself
+   * @param folder the folder of the cluster
+   * @param maxHeap calculates the value of {@code -Xmx}, if a message needs it
    */
-  public NodeProcessSupervisor host(List<NodeDescriptor> nodes, Path hostLog) {
-    child.hostLog = hostLog;
+  public NodeProcessSupervisor host(
+      List<NodeDescriptor> nodes, Path folder, Supplier<String> maxHeap) {
+    child.maxHeap = maxHeap;
+    child.hostLog = ChildLaunch.hostLog(folder, child.name());
     process.runs(nodes);
     return new NodeProcessSupervisor(
         nodes.stream().map(NodeDescriptor::name).toList(), child, process);
@@ -154,6 +160,7 @@ public final class ReusedClusterClient implements AutoCloseable {
     private final Consumer<NodeFailure> onFailure;
     private final SocketProcess connection;
     private volatile Path hostLog;
+    private volatile @Nullable Supplier<String> maxHeap;
     private boolean come;
 
     SocketChild(
@@ -172,6 +179,11 @@ public final class ReusedClusterClient implements AutoCloseable {
     @Override
     public Path hostLog() {
       return hostLog;
+    }
+
+    @Override
+    public String maxHeap() {
+      return Objects.requireNonNull(maxHeap, "known together with the log").get();
     }
 
     @Override

@@ -146,6 +146,11 @@ final class WarmJvm implements ChildJvm {
   }
 
   @Override
+  public String maxHeap() {
+    return cluster.maxHeap();
+  }
+
+  @Override
   public Consumer<NodeFailure> onFailure() {
     return cluster.onFailure();
   }

@@ -1,0 +1,57 @@
+package dev.slipway.embedded.internal.process;
+
+import java.util.Optional;
+
+/** Describes nodes and child JVMs that have run out of memory, with the limit and the fix. */
+public final class OutOfMemory {
+
+  /** The beginning of all these reasons, also of those that a child JVM sends. */
+  private static final String REASON = "ran out of memory: ";
+
+  /** The beginning of the last line of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
+  private static final String LAST_LINE = "Terminating due to java.lang.OutOfMemoryError: ";
+
+  /** The exit code of such a JVM. */
+  private static final int EXIT_CODE = 3;
+
+  private OutOfMemory() {}
+
+  /** Checks whether the reason of a failure is a lack of memory. */
+  public static boolean isReason(String reason) {
+    return reason.startsWith(REASON);
+  }
+
+  /** Describes the end of a JVM; empty if it had another cause. */
+  static Optional<String> ofEnded(ChildJvm child, int code) {
+    // The log may have the line of an earlier JVM. A reused JVM has no known code and no successor.
+    if (code != EXIT_CODE && !child.isReused()) {
+      return Optional.empty();
+    }
+    return LogTail.of(child.hostLog()).stream()
+        .filter(line -> line.contains(LAST_LINE))
+        .reduce((earlier, later) -> later)
+        .map(line -> line.substring(line.indexOf(LAST_LINE) + LAST_LINE.length()))
+        .map(error -> ofHeap(error, mebibytes(child.maxHeap())));
+  }
+
+  private static String ofHeap(String error, long mebibytes) {
+    return ("%sits JVM, with a heap of %d MiB, ended with OutOfMemoryError: %s (expected: a heap"
+            + " that is large enough); set a larger one for its nodes in the specification, such"
+            + " as resources(r -> r.heap(\"%dMi\"))")
+        .formatted(REASON, mebibytes, error, 2 * mebibytes);
+  }
+
+  /** Converts a value of {@code -Xmx} that is in bytes or ends with {@code m}. */
+  private static long mebibytes(String maxHeap) {
+    return maxHeap.endsWith("m")
+        ? Long.parseLong(maxHeap.substring(0, maxHeap.length() - 1))
+        : Long.parseLong(maxHeap) >> 20;
+  }
+
+  /** Adds the fix to the reason of a node that lacks direct memory. The JDK names the limit. */
+  static String withFix(String reason) {
+    return isReason(reason) && reason.contains("direct buffer memory")
+        ? reason + "; set a larger limit by directMemory(size) of the target"
+        : reason;
+  }
+}
