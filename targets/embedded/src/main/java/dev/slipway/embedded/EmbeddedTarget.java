@@ -249,9 +249,9 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    *
    * <p>Clusters are of the same kind if they have the same version of Kafka, the same memory and
    * the same settings of ZooKeeper. At most two JVMs wait, and they end with their parent. A JVM
-   * also ends after 25 clusters, or if a node has failed in it. A cluster always has a JVM of its
-   * own with {@link #oneProcessPerNode()}, {@link #dataIn}, {@link #reused()} or {@link #plugins},
-   * and if it is secured and has ZooKeeper.
+   * also ends if a node has failed in it, or if more than a quarter of its heap stays in use. A
+   * cluster always has a JVM of its own with {@link #oneProcessPerNode()}, {@link #dataIn}, {@link
+   * #reused()} or {@link #plugins}, and if it is secured and has ZooKeeper.
    */
   @CheckReturnValue
   public EmbeddedTarget withoutWarmStart() {

@@ -1,7 +1,6 @@
 package dev.slipway.node;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Exit;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,8 @@ final class ExitTrap {
     NodeThreads threads = NodeThreads.current();
     // If the thread belongs to no node, the failed node is unknown, and all nodes are reported as
     // failed.
-    Collection<ServerRun> failing = threads == null ? hosted.get() : List.of(threads.node());
+    Collection<ServerRun> failing =
+        threads == null ? hosted.get() : threads.node().stream().toList();
     failing.forEach(node -> node.failAfterLastError(reason));
     throw new NodeExit(reason);
   }

@@ -146,6 +146,7 @@ final class KafkaBroker implements HostedServer {
     KafkaServer running = server;
     if (running != null) {
       running.shutdown();
+      Gauges.removeAll();
     }
   }
 }

@@ -110,6 +110,7 @@ final class KraftNode implements HostedServer {
     broker().ifPresent(broker -> broker.shutdown(Duration.ZERO));
     KraftInternals.leaveQuorum(running);
     running.shutdown();
+    Gauges.removeAll();
   }
 
   @Override
@@ -118,6 +119,7 @@ final class KraftNode implements HostedServer {
     KafkaRaftServer running = server;
     if (running != null) {
       running.shutdown();
+      Gauges.removeAll();
     }
   }
 }

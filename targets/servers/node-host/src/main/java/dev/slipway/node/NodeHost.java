@@ -68,6 +68,7 @@ public final class NodeHost {
     NodeHost host = new NodeHost(broadcaster, parent, requests);
 
     events.hello();
+    GcOverheadLimit.start();
     while (true) {
       host.carryOut(requests.take());
     }
@@ -118,13 +119,7 @@ public final class NodeHost {
         case "prefetch-ids" ->
             inBackground(
                 request, () -> nodes.values().forEach(node -> node.server().prefetchProducerIds()));
-        case "reset" ->
-            inBackground(
-                request,
-                () -> {
-                  reset.run(nodes.values());
-                  nodes.clear();
-                });
+        case "reset" -> inBackground(request, () -> reset.run(nodes.values()));
         case "outlive" -> inBackground(request, () -> detachFromParent(request));
         default -> throw new IllegalArgumentException("unknown command: " + request.fields());
       }

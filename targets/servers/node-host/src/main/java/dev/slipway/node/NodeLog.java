@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The log file of one node. Each start appends to it. */
 final class NodeLog {
 
-  private final Writer writer;
-  private boolean closed;
+  /** The writer; null once it is closed, since the log lives as long as its thread group. */
+  private @Nullable Writer writer;
+
   private boolean discarded;
   private volatile @Nullable String lastError;
 
@@ -32,7 +33,7 @@ final class NodeLog {
    * Writes an entry to the file at once. Returns false if the file is closed or can't be written.
    */
   synchronized boolean write(String entry) {
-    if (closed) {
+    if (writer == null) {
       return discarded;
     }
     try {
@@ -60,9 +61,13 @@ final class NodeLog {
   }
 
   synchronized void close() {
-    closed = true;
+    Writer open = writer;
+    if (open == null) {
+      return;
+    }
+    writer = null;
     try {
-      writer.close();
+      open.close();
     } catch (IOException e) {
       // Every entry was flushed when it was written.
     }

@@ -54,9 +54,10 @@ final class NodeLogHandler extends Handler {
     if (threads == null || !threads.log().write(entry)) {
       hostLog.print(entry);
     }
-    if (threads != null) {
-      FatalLogDetector.in(logged).ifPresent(threads.node()::fail);
-      FatalLogDetector.startupFailure(logged).ifPresent(threads.node()::setStartupFailure);
+    ServerRun node = threads == null ? null : threads.node().orElse(null);
+    if (node != null) {
+      FatalLogDetector.in(logged).ifPresent(node::fail);
+      FatalLogDetector.startupFailure(logged).ifPresent(node::setStartupFailure);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.slipway.node;
 
 import dev.slipway.node.internal.line.Reason;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -11,8 +12,8 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeThreads extends ThreadGroup {
 
-  private final ServerRun node;
   private final NodeLog log;
+  private volatile @Nullable ServerRun node;
 
   NodeThreads(ServerRun node, NodeLog log) {
     super(node.id());
@@ -29,8 +30,17 @@ final class NodeThreads extends ThreadGroup {
     return (NodeThreads) group;
   }
 
-  ServerRun node() {
-    return node;
+  /** Returns the node; empty once it has been released. */
+  Optional<ServerRun> node() {
+    return Optional.ofNullable(node);
+  }
+
+  /**
+   * Drops the reference to a node that has ended. The group outlives the node: up to JDK 18 its
+   * parent keeps it, and so does each static thread that the node was the first to start.
+   */
+  void release() {
+    node = null;
   }
 
   NodeLog log() {
@@ -42,7 +52,8 @@ final class NodeThreads extends ThreadGroup {
     if (!(failure instanceof ExitTrap.NodeExit)) {
       LoggerFactory.getLogger(NodeThreads.class)
           .error("Uncaught in thread {} of {}", thread.getName(), getName(), failure);
-      node.fail("its thread %s failed: %s".formatted(thread.getName(), Reason.of(failure)));
+      String reason = "its thread %s failed: %s".formatted(thread.getName(), Reason.of(failure));
+      node().ifPresent(running -> running.fail(reason));
     }
   }
 }

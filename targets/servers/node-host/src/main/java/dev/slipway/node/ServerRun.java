@@ -186,6 +186,7 @@ final class ServerRun {
       threads.log().write("%s had failed: %s%n".formatted(id, reason));
     }
     threads.log().close();
+    threads.release();
   }
 
   /** Begins to stop the node for good. What its remaining threads log afterwards is dropped. */
@@ -198,6 +199,7 @@ final class ServerRun {
                 server.discard();
               }
               threads.log().discard();
+              threads.release();
               return true;
             });
     new Thread(threads, task, id + "-stop").start();

@@ -53,6 +53,22 @@ final class ZooKeeperServer implements HostedServer {
       run(parsed, started);
     } finally {
       cleanup.shutdown();
+      endSenders();
+    }
+  }
+
+  /**
+   * Ends the threads by which this server has sent to its followers. A leader that shuts down can
+   * lose the packet that ends one (3.9.6, LearnerHandler.shutdown), which then keeps the server in
+   * the heap.
+   */
+  private static void endSenders() {
+    Thread[] threads = new Thread[2 * Thread.activeCount()];
+    int count = Thread.enumerate(threads);
+    for (int i = 0; i < count; i++) {
+      if (threads[i].getName().startsWith("Sender-")) {
+        threads[i].interrupt();
+      }
     }
   }
 

@@ -27,16 +27,10 @@ final class WarmJvm implements ChildJvm {
   /** The time limit for ending the nodes, after which the JVM is killed instead. */
   private static final Duration RESET_LIMIT = Duration.ofSeconds(3);
 
-  /**
-   * The number of clusters in one JVM. It limits the effect of memory that servers don't release.
-   */
-  private static final int MOST_CLUSTERS = 25;
-
   private final List<Object> key;
   private final ClusterDirectory home;
   private final NodeProcess process;
   private volatile ChildLaunch cluster;
-  private int clusters = 1;
 
   private WarmJvm(List<Object> key, ChildLaunch cluster, ClusterDirectory home) {
     this.key = key;
@@ -86,7 +80,6 @@ final class WarmJvm implements ChildJvm {
 
   private boolean takeUp(ChildLaunch next) {
     cluster = next;
-    clusters++;
     try {
       Files.write(log(home), new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
       Files.createLink(next.hostLog(), log(home));
@@ -107,9 +100,11 @@ final class WarmJvm implements ChildJvm {
     return process;
   }
 
-  /** Ends the nodes, and keeps the JVM for another cluster if they end in time. */
+  /**
+   * Ends the nodes, and keeps the JVM for another cluster if they end in time and free its heap.
+   */
   void release() {
-    if (clusters < MOST_CLUSTERS && reset()) {
+    if (reset()) {
       IdleJvms.add(this);
     } else {
       close();
