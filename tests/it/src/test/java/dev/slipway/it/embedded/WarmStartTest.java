@@ -1,18 +1,21 @@
 package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.it.embedded.ChildHeap.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.dsl.Sentence;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
 import dev.slipway.testkit.TestClient;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,8 +24,10 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clusters that follow each other in one child JVM. Other tests would take its place. */
@@ -33,12 +38,6 @@ class WarmStartTest {
   private static Sentence nodes(String kind) {
     return (kind.equals("ZooKeeper") ? cluster().zookeeper(1) : cluster().kraft())
         .kafka(brokers -> brokers.brokers(2).version(kind.equals("4.3") ? "4.3.1" : "3.9.2"));
-  }
-
-  /** Returns the first child JVM of a cluster. */
-  private static ProcessHandle process(EmbeddedDeployment kafka) throws IOException {
-    String record = Files.readAllLines(kafka.folder().resolve(".slipway-processes")).get(0);
-    return ProcessHandle.of(Long.parseLong(record.split("\\D", 2)[0])).orElseThrow();
   }
 
   @ParameterizedTest
@@ -92,6 +91,98 @@ class WarmStartTest {
       assertThat(second.nodes())
           .allSatisfy(node -> assertThat(node.log()).content().doesNotContain("earlier-", id));
     }
+    Until.met(() -> ChildHeap.of(jvm).brokers() == 0);
+  }
+
+  /** Each cluster has its own topic, since Kafka keeps metrics by the names of topics. */
+  @ParameterizedTest
+  @CsvSource({"KRaft,100", "ZooKeeper,12", "4.3,12", "secured,12"})
+  @Tag("thorough")
+  @Repeat
+  void keepsHeapFlat(String kind, int clusters) throws Exception {
+    Sentence spec =
+        switch (kind) {
+          case "ZooKeeper" -> cluster().zookeeper(3).kafka(1);
+          case "4.3" -> cluster().kraft().kafka(brokers -> brokers.brokers(1).version("4.3.1"));
+          case "secured" ->
+              cluster()
+                  .kraft()
+                  .kafka(1)
+                  .secured(security -> security.listener("client", Authentication.SCRAM_SHA_512));
+          default -> cluster().kraft().kafka(1);
+        };
+    ProcessHandle jvm = useCluster(spec, 1);
+    long early = 0;
+    for (int number = 2; number <= clusters; number++) {
+      assertThat(useCluster(spec, number)).as("JVM of cluster %d", number).isEqualTo(jvm);
+      if (number == 4) {
+        early = heapWithoutServers(jvm);
+      }
+    }
+    long late = heapWithoutServers(jvm);
+
+    System.out.printf("%s: %d bytes after 4 clusters, %d after %d%n", kind, early, late, clusters);
+    assertThat(late - early).as("bytes that stay in addition").isLessThan(1 << 20);
+  }
+
+  private static ProcessHandle useCluster(Sentence spec, int number) throws Exception {
+    try (EmbeddedDeployment kafka = spec.deployTo(TARGET)) {
+      useTopic(kafka, number);
+      return process(kafka);
+    }
+  }
+
+  private static void useTopic(EmbeddedDeployment kafka, int number) {
+    try (TestClient client = TestClient.of(kafka)) {
+      client.createTopic("topic-" + number, 2).send("record");
+    }
+  }
+
+  private static long heapWithoutServers(ProcessHandle jvm) throws Exception {
+    // Threads of a ZooKeeper server end some seconds after it.
+    Until.met(() -> ChildHeap.of(jvm).instances("dev.slipway.node.ServerRun") == 0);
+    ChildHeap heap = ChildHeap.of(jvm);
+    assertThat(heap.brokers()).isZero();
+    return heap.bytes();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ZooKeeper", "KRaft", "4.3"})
+  @Tag("thorough")
+  @Repeat
+  void keepsNoEarlierRunsOfRestartedBroker(String kind) throws Exception {
+    try (EmbeddedDeployment kafka =
+        (kind.equals("ZooKeeper") ? cluster().zookeeper(1) : cluster().kraft())
+            .kafka(brokers -> brokers.brokers(1).version(kind.equals("4.3") ? "4.3.1" : "3.9.2"))
+            .deployTo(TARGET)) {
+      for (int run = 1; run <= 3; run++) {
+        useTopic(kafka, run);
+        kafka.broker(0).stop();
+        kafka.broker(0).start();
+      }
+
+      Until.met(() -> ChildHeap.of(process(kafka)).brokers() == 1);
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void replacesJvmOnlyIfHeapStaysFull(@TempDir Path temp) throws Exception {
+    Sentence spec =
+        cluster()
+            .kraft()
+            .kafka(brokers -> brokers.brokers(1).resources(resources -> resources.heap("200Mi")));
+    ProcessHandle jvm;
+    try (EmbeddedDeployment kafka = spec.deployTo(TARGET)) {
+      jvm = process(kafka);
+      ChildHeap.fill(jvm, HeapFiller.GARBAGE, temp);
+    }
+    try (EmbeddedDeployment kafka = spec.deployTo(TARGET)) {
+      assertThat(process(kafka)).isEqualTo(jvm);
+      ChildHeap.fill(jvm, HeapFiller.LEAK, temp);
+    }
+
+    assertThat(jvm.isAlive()).isFalse();
   }
 
   @Test
