@@ -141,9 +141,14 @@ class WarmStartTest {
   private static long heapWithoutServers(ProcessHandle jvm) throws Exception {
     // Threads of a ZooKeeper server end some seconds after it.
     Until.met(() -> ChildHeap.of(jvm).instances("dev.slipway.node.ServerRun") == 0);
-    ChildHeap heap = ChildHeap.of(jvm);
-    assertThat(heap.brokers()).isZero();
-    return heap.bytes();
+    // Only each fourth full collection removes all dead objects (-XX:MarkSweepAlwaysCompactCount).
+    long least = Long.MAX_VALUE;
+    for (int collection = 0; collection < 4; collection++) {
+      ChildHeap heap = ChildHeap.of(jvm);
+      assertThat(heap.brokers()).isZero();
+      least = Math.min(least, heap.bytes());
+    }
+    return least;
   }
 
   @ParameterizedTest
