@@ -1,15 +1,14 @@
 package dev.slipway.core.security;
 
+import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
-import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;
-import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import java.io.IOException;
@@ -70,12 +69,13 @@ public record CertificateReloader(SecurityPlan plan, SecuredAccess access, Clust
       Collection<BrokerListener> listeners, Credentials wanted) {
     Map<BrokerListener, String> differences = new LinkedHashMap<>();
     for (BrokerListener one : listeners) {
-      Endpoint address = access.broker(one.broker, one.listener);
+
       X509Certificate expected = certificate(one.listener, wanted);
       try {
         X509Certificate served =
-            new SecurityRequests(address, wanted.as(MutualTls.ADMIN, one.listener), RESPONSE)
-                .certificate(address.host());
+            BrokerSecurity.of(
+                    access, one.broker, one.listener, wanted.as(MutualTls.ADMIN, one.listener))
+                .certificate();
         if (!served.equals(expected)) {
           differences.put(
               one,

@@ -18,11 +18,22 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
  * static field. Each class uses object names of its own.
  */
 public final class ApiServerExtension implements BeforeAllCallback, AfterAllCallback {
+  private final Object key;
   private @Nullable ApiServer server;
   private @Nullable KubernetesClient client;
 
   /** Creates the extension. The first class that uses one starts the server. */
-  public ApiServerExtension() {}
+  public ApiServerExtension() {
+    this(ApiServer.class);
+  }
+
+  /**
+   * Creates an extension with a separate server, for tests whose objects without a namespace would
+   * affect others. Extensions with equal keys share it.
+   */
+  public ApiServerExtension(Object key) {
+    this.key = key;
+  }
 
   @Override
   public void beforeAll(ExtensionContext context) {
@@ -31,7 +42,7 @@ public final class ApiServerExtension implements BeforeAllCallback, AfterAllCall
         context
             .getRoot()
             .getStore(Namespace.create(ApiServerExtension.class))
-            .getOrComputeIfAbsent(ApiServer.class, any -> start(), ApiServer.class);
+            .getOrComputeIfAbsent(key, any -> start(), ApiServer.class);
     client = server.client();
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
@@ -61,7 +62,7 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 final class UserSynchronizer {
   private static final String USER = "User:";
-  private static final Duration RESPONSE = Duration.ofSeconds(30);
+
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
   private static final int ITERATIONS = 4096;
 
@@ -221,9 +222,8 @@ final class UserSynchronizer {
     return all.stream().filter(one -> !others.contains(one));
   }
 
-  private SecurityRequests requests(int broker, ListenerPlan listener, String user) {
-    return new SecurityRequests(
-        update.access().broker(broker, listener), update.access().as(user, listener), RESPONSE);
+  private BrokerSecurity requests(int broker, ListenerPlan listener, String user) {
+    return BrokerSecurity.of(update.access(), broker, listener, update.access().as(user, listener));
   }
 
   private Set<AclBinding> aclsOf(int broker) throws IOException {

@@ -45,7 +45,9 @@ public record DeletedTopicSettings(KubernetesAccess access) {
             if (!found.isEmpty()) {
               // A client may have set them since the log was read.
               Map<String, Set<String>> again =
-                  TopicSettingsLog.read(access.plan(), access)
+                  access
+                      .nodes()
+                      .topicSettings()
                       .onlyOn(
                           access.broker(id, listener),
                           access.as(MutualTls.ADMIN, listener),
@@ -61,7 +63,7 @@ public record DeletedTopicSettings(KubernetesAccess access) {
 
   private void reset(Search search, Consumer<String> ifUnreadable) {
     try {
-      Map<String, Set<String>> settings = search.in(TopicSettingsLog.read(access.plan(), access));
+      Map<String, Set<String>> settings = search.in(access.nodes().topicSettings());
       if (!settings.isEmpty()) {
         try (ClusterAdmin admin = access.admin()) {
           admin.resetTopicSettings(settings, RESPONSE);

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
@@ -19,7 +20,6 @@ import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
-import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.Plaintext;
@@ -35,6 +35,7 @@ import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.forward.PortsInUseException;
 import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.stream.Dialer;
@@ -56,8 +57,8 @@ import java.util.OptionalInt;
  * advertised addresses, and everything else through ports that the API server forwards. Forwarded
  * ports are opened when they are first needed, or by {@link #openNamedPorts}.
  */
-public final class KubernetesAccess implements Access, SecuredAccess, AutoCloseable {
-  private static final Duration ANSWER = Duration.ofSeconds(3);
+public final class KubernetesAccess
+    implements Access, SecuredAccess, BrokerSecurity.Source, AutoCloseable {
 
   private final TargetContext target;
   private volatile ClusterPlan plan;
@@ -84,14 +85,24 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
     plan = known;
   }
 
+  /** Returns the requests to the nodes. */
+  public NodeRequests nodes() {
+    return target.options().nodes().orElseGet(() -> new NetworkRequests(target, this));
+  }
+
+  @Override
+  public BrokerSecurity security(int broker, ListenerPlan listener, ListenerSecurity client) {
+    return nodes().security(broker, listener, client);
+  }
+
   /** Opens an admin client through the inter-broker listener. */
   public ClusterAdmin admin() {
-    return target.admins().open(endpoint(plan.interBrokerListener()));
+    return nodes().admin(plan.interBrokerListener());
   }
 
   /** Requests the status of the KRaft quorum from these controllers. */
   public ControllerLook quorum(List<VoterPlan> voters, Duration limit) {
-    return ControllerLook.at(voters, this::controller, controllerSecurity(plan), limit);
+    return nodes().quorum(voters, limit);
   }
 
   @Override
@@ -143,7 +154,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
         .orElse(stored);
   }
 
-  private Optional<ListenerPlan> listenerAt(int port) {
+  Optional<ListenerPlan> listenerAt(int port) {
     return plan.listeners().stream().filter(listener -> listener.port() == port).findFirst();
   }
 
@@ -309,15 +320,10 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
    * @return an empty map if the broker does not respond
    */
   public Map<Integer, String> advertised(int port, int broker) {
-    PodPort requested = new PodPort(plan.broker(broker).name(), port);
     Map<Integer, String> addresses = new HashMap<>();
-    try (PlainForwarder way = PlainForwarder.open(requested, dialer(NodeRole.BROKER))) {
-      BrokerQuestion.advertised(
-              way.endpoint(),
-              listenerAt(port)
-                  .map(listener -> as(MutualTls.ADMIN, listener))
-                  .orElseGet(ListenerSecurity.Plaintext::new),
-              ANSWER)
+    try {
+      nodes()
+          .advertised(broker, port)
           .forEach((id, address) -> addresses.put(id, address.toString()));
     } catch (IOException silent) {
       addresses.clear();
@@ -426,7 +432,7 @@ public final class KubernetesAccess implements Access, SecuredAccess, AutoClosea
         .withAddedBrokers(id -> new PodPort(brokers.node(brokers.ordinal(id)), listener.port()));
   }
 
-  private Dialer dialer(NodeRole role) {
+  Dialer dialer(NodeRole role) {
     return PortForwardDialer.of(target.client(), PodNames.namespace(plan, role));
   }
 

@@ -1,10 +1,8 @@
 package dev.slipway.kubernetes.internal.await;
 
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ServerPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ServerStatus;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
@@ -186,12 +184,12 @@ public final class NodeDiagnosis {
   }
 
   private Optional<String> quorum(String node) {
-    Optional<Endpoint> endpoint = server(node).flatMap(server -> access.server(server.id()));
-    if (endpoint.isEmpty()) {
+    Optional<ServerPlan> server = server(node);
+    if (server.isEmpty()) {
       return Optional.empty();
     }
     try {
-      ServerStatus status = FourLetterWord.status(endpoint.get(), ANSWER);
+      ServerStatus status = access.nodes().status(server.get().id(), ANSWER);
       return status.serves()
           ? Optional.empty()
           : Optional.of("no quorum: it returns '" + status.answer().strip() + "'");

@@ -4,11 +4,12 @@ import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
-import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.BrokerListeners;
+import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -28,11 +29,13 @@ final class AddressVerifier {
   private static final Duration ANSWER = Duration.ofSeconds(3);
   private static final Duration FIRST_ANSWER = Duration.ofMillis(100);
 
+  private final NodeRequests nodes;
   private final ClusterPlan plan;
   private final ProgressTracker tracker;
 
-  AddressVerifier(ClusterPlan plan, ProgressTracker tracker) {
-    this.plan = plan;
+  AddressVerifier(KubernetesAccess access, ProgressTracker tracker) {
+    this.nodes = access.nodes();
+    this.plan = access.plan();
     this.tracker = tracker;
   }
 
@@ -48,16 +51,18 @@ final class AddressVerifier {
     List<ListenerEndpoints> listeners = plan.broker(broker).listeners();
     for (int i = 0; i < listeners.size(); i++) {
       ListenerEndpoints listener = listeners.get(i);
+      ListenerPlan planned = plan.listeners().get(i);
       String name = listener.listener();
       Optional<Endpoint> address = listener.advertised().whenKnown();
-      if (!plan.listeners().get(i).opensOutside()
+      if (!planned.opensOutside()
           || address.isEmpty()
           || address.get().toString().equals(now.advertised().get(name))) {
         continue;
       }
       if (listener.advertised().source() == AddressSource.LOAD_BALANCER
-          || replaced(name, now, wanted).anyMatch(old -> whyNot(broker, old, ANSWER).isEmpty())) {
-        prove(broker, address.get());
+          || replaced(name, now, wanted)
+              .anyMatch(old -> whyNot(broker, planned, old, ANSWER).isEmpty())) {
+        prove(broker, planned, address.get());
       }
     }
   }
@@ -78,7 +83,7 @@ final class AddressVerifier {
    * Connects until the broker responds, with a short timeout at first. If the address doesn't lead
    * anywhere yet, the packets are dropped, and TCP sends them again only after a second.
    */
-  private void prove(int broker, Endpoint address) {
+  private void prove(int broker, ListenerPlan listener, Endpoint address) {
     Iterator<Duration> patience =
         Stream.iterate(
                 FIRST_ANSWER, last -> last.compareTo(ANSWER) < 0 ? last.multipliedBy(2) : ANSWER)
@@ -88,7 +93,7 @@ final class AddressVerifier {
             .deadline()
             .poll(
                 Duration.ofMillis(50),
-                () -> whyNot(broker, address, patience.next()),
+                () -> whyNot(broker, listener, address, patience.next()),
                 Optional::isEmpty);
     if (why.isPresent()) {
       throw new NotReadyException(
@@ -108,11 +113,10 @@ final class AddressVerifier {
     }
   }
 
-  private Optional<String> whyNot(int broker, Endpoint address, Duration patience) {
+  private Optional<String> whyNot(
+      int broker, ListenerPlan listener, Endpoint address, Duration patience) {
     try {
-      OptionalInt met =
-          BrokerQuestion.whoAnswers(
-              address, new ListenerSecurity.Plaintext(), broker, plan.brokerIds(), patience);
+      OptionalInt met = nodes.brokerAt(address, listener, broker, patience);
       if (met.isEmpty()) {
         return Optional.of("another server responds");
       }

@@ -92,7 +92,7 @@ public final class DynamicListeners {
     }
     // Brokers refuse an address that another one still advertises, so it is removed there first.
     List<Change> open = carryOut(changed, Change::open);
-    AddressVerifier proof = new AddressVerifier(plan, tracker);
+    AddressVerifier proof = new AddressVerifier(access, tracker);
     changed.forEach(change -> proof.require(change.broker, change.now, change.wanted));
     return carryOut(open, Change::besideOld).stream()
         .anyMatch(change -> !change.now.equals(change.wanted));

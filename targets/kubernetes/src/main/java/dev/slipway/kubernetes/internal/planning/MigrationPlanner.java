@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.planning;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.migration.KraftMigration;
-import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.migration.Rehearsal;
 import dev.slipway.core.migration.ZooKeeperMetadata;
 import dev.slipway.core.model.ClusterSpec;
@@ -126,11 +125,11 @@ public final class MigrationPlanner implements StagedChange {
     try (KubernetesAccess access =
         new KubernetesAccess(target, Planner.adopt(deployed, reader.readDeployed(deployed)))) {
       try {
-        new MetadataStores(access.plan(), access, TimeLimit.in(READ_LIMIT), true).awaitRollback();
+        access.nodes().stores(access.plan(), READ_LIMIT, true).awaitRollback();
         return true;
       } catch (NotReadyException failed) {
         // This throws if ZooKeeper or the connection is the cause.
-        new MetadataStores(access.plan(), access, TimeLimit.in(Duration.ZERO)).zookeeper();
+        access.nodes().stores(access.plan(), Duration.ZERO, false).zookeeper();
         return false;
       }
     }
@@ -161,7 +160,7 @@ public final class MigrationPlanner implements StagedChange {
   private ZooKeeperMetadata metadata(ClusterSpec deployed) {
     try (KubernetesAccess access =
         new KubernetesAccess(target, Planner.adopt(deployed, reader.readDeployed(deployed)))) {
-      return new MetadataStores(access.plan(), access, TimeLimit.in(READ_LIMIT)).zookeeper();
+      return access.nodes().stores(access.plan(), READ_LIMIT, false).zookeeper();
     }
   }
 

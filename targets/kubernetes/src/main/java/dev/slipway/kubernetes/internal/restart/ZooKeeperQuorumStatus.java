@@ -1,16 +1,12 @@
 package dev.slipway.kubernetes.internal.restart;
 
-import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ServerPlan;
-import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ServerStatus;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -24,13 +20,9 @@ record ZooKeeperQuorumStatus(OptionalInt leader, Map<String, String> silent) {
    * Requests the status of every server once.
    *
    * @param serves checks by name whether the pod of a server serves; if not, no request is sent
-   * @param access returns the endpoint of a server by its id
    */
   static ZooKeeperQuorumStatus at(
-      Iterable<ServerPlan> servers,
-      Predicate<String> serves,
-      IntFunction<Optional<Endpoint>> access,
-      Duration limit) {
+      Iterable<ServerPlan> servers, Predicate<String> serves, Request request) {
     OptionalInt leader = OptionalInt.empty();
     Map<String, String> silent = new TreeMap<>();
     for (ServerPlan server : servers) {
@@ -38,13 +30,8 @@ record ZooKeeperQuorumStatus(OptionalInt leader, Map<String, String> silent) {
         silent.put(server.name(), "its pod is not ready");
         continue;
       }
-      Optional<Endpoint> endpoint = access.apply(server.id());
       try {
-        if (endpoint.isEmpty()) {
-          silent.put(server.name(), "it can't be reached from here");
-          continue;
-        }
-        ServerStatus status = FourLetterWord.status(endpoint.get(), limit);
+        ServerStatus status = request.status(server.id());
         if (status.leads()) {
           leader = OptionalInt.of(server.id());
         }
@@ -67,5 +54,10 @@ record ZooKeeperQuorumStatus(OptionalInt leader, Map<String, String> silent) {
     return silent.isEmpty()
         ? Optional.empty()
         : Optional.of("not every ZooKeeper server serves in a quorum: " + silent);
+  }
+
+  /** The request for the status of one server. */
+  interface Request {
+    ServerStatus status(int server) throws IOException;
   }
 }

@@ -35,7 +35,8 @@ final class ZooKeeperRestartPolicy implements RestartPolicy {
 
   /** Requests the current status of all servers of the plan. */
   static ZooKeeperQuorumStatus status(KubernetesAccess access, Predicate<String> serves) {
-    return ZooKeeperQuorumStatus.at(access.plan().servers(), serves, access::server, ANSWER);
+    return ZooKeeperQuorumStatus.at(
+        access.plan().servers(), serves, id -> access.nodes().status(id, ANSWER));
   }
 
   /**

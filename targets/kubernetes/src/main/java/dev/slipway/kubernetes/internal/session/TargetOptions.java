@@ -5,6 +5,7 @@ import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
  * @param progress the listener for the progress of a change
  * @param platform the settings for the Kubernetes cluster
  * @param transition the settings for changes of a running cluster
+ * @param nodes the receiver of the requests to nodes; empty for the nodes in the pods
  */
 public record TargetOptions(
     KubernetesClient client,
@@ -25,7 +27,8 @@ public record TargetOptions(
     boolean force,
     Consumer<? super Progress> progress,
     PlatformOptions platform,
-    RolloutOptions transition) {
+    RolloutOptions transition,
+    Optional<NodeRequests> nodes) {
   /** Creates options with default values for everything else. */
   public static TargetOptions of(
       KubernetesClient client, Timeout limit, Consumer<? super Progress> progress) {
@@ -36,38 +39,45 @@ public record TargetOptions(
         false,
         progress,
         PlatformOptions.UNKNOWN,
-        RolloutOptions.PLAIN);
+        RolloutOptions.PLAIN,
+        Optional.empty());
   }
 
   /** Returns a copy with a time limit of the user. */
   public TargetOptions within(Duration other) {
     return new TargetOptions(
-        client, Timeout.exact(other), patches, force, progress, platform, transition);
+        client, Timeout.exact(other), patches, force, progress, platform, transition, nodes);
   }
 
   /** Returns a copy with other patches. */
   public TargetOptions patched(Patches others) {
-    return new TargetOptions(client, limit, others, force, progress, platform, transition);
+    return new TargetOptions(client, limit, others, force, progress, platform, transition, nodes);
   }
 
   /** Returns a copy that overwrites fields of other field managers. */
   public TargetOptions forcing() {
-    return new TargetOptions(client, limit, patches, true, progress, platform, transition);
+    return new TargetOptions(client, limit, patches, true, progress, platform, transition, nodes);
   }
 
   /** Returns a copy with another progress listener. */
   public TargetOptions reportingTo(Consumer<? super Progress> other) {
-    return new TargetOptions(client, limit, patches, force, other, platform, transition);
+    return new TargetOptions(client, limit, patches, force, other, platform, transition, nodes);
   }
 
   /** Returns a copy with other settings for the Kubernetes cluster. */
   public TargetOptions on(PlatformOptions other) {
-    return new TargetOptions(client, limit, patches, force, progress, other, transition);
+    return new TargetOptions(client, limit, patches, force, progress, other, transition, nodes);
   }
 
   /** Returns a copy with other settings for changes of a running cluster. */
   public TargetOptions by(RolloutOptions other) {
-    return new TargetOptions(client, limit, patches, force, progress, platform, other);
+    return new TargetOptions(client, limit, patches, force, progress, platform, other, nodes);
+  }
+
+  /** Returns a copy whose requests to nodes go to a model. */
+  public TargetOptions simulating(NodeRequests model) {
+    return new TargetOptions(
+        client, limit, patches, force, progress, platform, transition, Optional.of(model));
   }
 
   /** Returns the default options, without a listener for progress. */

@@ -1,11 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.migration.MetadataInventory;
-import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -36,10 +34,12 @@ final class AwaitMigrationPhase implements DeploymentStep {
                     .updateMembers(rollout.access(), rollout.context().requests(), tracker);
               }
               MetadataInventory metadata =
-                  new MetadataStores(
+                  rollout
+                      .access()
+                      .nodes()
+                      .stores(
                           plan,
-                          rollout.access(),
-                          TimeLimit.in(tracker.left()),
+                          tracker.left(),
                           rollout.context().target().options().transition().discardsDifferences())
                       .awaitPhase();
 

@@ -2,13 +2,11 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.migration.KraftMigration;
-import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step;
@@ -85,8 +83,7 @@ final class BeginMigrationPhase implements DeploymentStep {
       context.tracker().report("migration", "phase " + phase.get() + " begins");
       if (phase.get() == Phase.CONTROLLER_REMOVAL) {
         removal.stopControllers();
-        new MetadataStores(plan, rollout.access(), TimeLimit.in(context.tracker().left()))
-            .returnToZooKeeper();
+        rollout.access().nodes().stores(plan, context.tracker().left(), false).returnToZooKeeper();
         if (annotations.read(DeploymentAnnotations.AnnotationKey.STORES_DIFFERED).isEmpty()) {
           removal.deleteVolumesOfControllers();
         }

@@ -1,15 +1,14 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.migration.MetadataStores;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.planning.Planner;
-import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.NodeRequests;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +43,7 @@ record RollbackPreparation(
             return true;
           });
     } else if (next == Phase.CONTROLLER_REMOVAL) {
-      Optional<String> differences = withStores(MetadataStores::copyToZooKeeper);
+      Optional<String> differences = withStores(NodeRequests.Stores::copyToZooKeeper);
       if (differences.isPresent()) {
         annotations.write(AnnotationKey.STORES_DIFFERED, Set.of("true"));
         context
@@ -60,18 +59,18 @@ record RollbackPreparation(
     }
   }
 
-  private <T> T withStores(Function<MetadataStores, T> work) {
+  private <T> T withStores(Function<NodeRequests.Stores, T> work) {
     boolean discards = context.target().options().transition().discardsDifferences();
     Duration left = context.tracker().left();
     try (KubernetesAccess both =
         new KubernetesAccess(
             context.target(), Planner.adopt(stored, context.planner().facts(stored)))) {
       return work.apply(
-          new MetadataStores(
-              both.plan(),
-              both,
-              TimeLimit.in(discards ? Collections.min(List.of(PATIENCE, left.dividedBy(2))) : left),
-              discards));
+          both.nodes()
+              .stores(
+                  both.plan(),
+                  discards ? Collections.min(List.of(PATIENCE, left.dividedBy(2))) : left,
+                  discards));
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ServerPlan;
+import dev.slipway.core.probe.FourLetterWord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,8 +14,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,29 +29,20 @@ class ZooKeeperQuorumStatusTest {
             startServer("Zookeeper version: 3.9.4\nMode: leader\nNode count: 5\n");
         ServerSocket notServing =
             startServer("This ZooKeeper instance is not currently serving requests\n")) {
-      Map<Integer, Optional<Endpoint>> endpoints =
-          Map.of(
-              1,
-              endpointOf(leader),
-              2,
-              endpointOf(notServing),
-              3,
-              unusedEndpoint(down),
-              4,
-              Optional.empty());
+      List<Endpoint> endpoints =
+          List.of(endpointOf(leader), endpointOf(notServing), unusedEndpoint(down));
 
       ZooKeeperQuorumStatus status =
           ZooKeeperQuorumStatus.at(
-              List.of(server(1), server(2), server(3), server(4), server(5)),
+              List.of(server(1), server(2), server(3), server(5)),
               name -> !name.equals("zk-5"),
-              id -> endpoints.getOrDefault(id, Optional.empty()),
-              LIMIT);
+              id -> FourLetterWord.status(endpoints.get(id - 1), LIMIT));
 
       assertThat(status.leader()).hasValue(1);
-      assertThat(status.silent()).containsOnlyKeys("zk-2", "zk-3", "zk-4", "zk-5");
+      assertThat(status.silent()).containsOnlyKeys("zk-2", "zk-3", "zk-5");
       assertThat(status.silent().get("zk-2")).contains("not currently serving requests");
       assertThat(status.silent().get("zk-3")).contains("it does not respond: java.net.ConnectExc");
-      assertThat(status.silent().get("zk-4")).contains("can't be reached from here");
+
       assertThat(status.silent().get("zk-5")).contains("its pod is not ready");
     }
   }
@@ -63,13 +53,13 @@ class ZooKeeperQuorumStatusTest {
         id, "zk-" + id, endpoint, endpoint, endpoint, "/data", new ConfigFile("c", List.of()));
   }
 
-  private static Optional<Endpoint> endpointOf(ServerSocket socket) {
-    return Optional.of(new Endpoint("127.0.0.1", socket.getLocalPort()));
+  private static Endpoint endpointOf(ServerSocket socket) {
+    return new Endpoint("127.0.0.1", socket.getLocalPort());
   }
 
-  private static Optional<Endpoint> unusedEndpoint(Socket holder) throws IOException {
+  private static Endpoint unusedEndpoint(Socket holder) throws IOException {
     holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    return Optional.of(new Endpoint("127.0.0.1", holder.getLocalPort()));
+    return new Endpoint("127.0.0.1", holder.getLocalPort());
   }
 
   private static ServerSocket startServer(String response) throws IOException {

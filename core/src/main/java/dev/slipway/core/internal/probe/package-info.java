@@ -1,0 +1,9 @@
+/** Requests to single brokers that several modules send. */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.kubernetes.*", "dev.slipway.verify.*"})
+@NullMarked
+package dev.slipway.core.internal.probe;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package dev.slipway.kubernetes.internal.access;
+
+import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.topic.TopicSettingsLog;
+import dev.slipway.core.migration.MetadataInventory;
+import dev.slipway.core.migration.MetadataStores;
+import dev.slipway.core.migration.ZooKeeperMetadata;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.ControllerLook;
+import dev.slipway.core.probe.FourLetterWord;
+import dev.slipway.core.probe.ServerStatus;
+import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.kubernetes.internal.forward.PlainForwarder;
+import dev.slipway.kubernetes.internal.forward.PodPort;
+import dev.slipway.kubernetes.internal.session.NodeRequests;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Sends the requests to nodes over the connections of an access. */
+record NetworkRequests(TargetContext target, KubernetesAccess access) implements NodeRequests {
+  private static final Duration RESPONSE = Duration.ofSeconds(3);
+
+  @Override
+  public ClusterAdmin admin(ListenerPlan listener) {
+    return target.admins().open(access.endpoint(listener));
+  }
+
+  @Override
+  public ControllerLook quorum(List<VoterPlan> voters, Duration limit) {
+    return ControllerLook.at(
+        voters, access::controller, access.controllerSecurity(access.plan()), limit);
+  }
+
+  @Override
+  public ServerStatus status(int server, Duration limit) throws IOException {
+    return FourLetterWord.status(
+        access.server(server).orElseThrow(() -> new IOException("it can't be reached from here")),
+        limit);
+  }
+
+  @Override
+  public Map<Integer, Endpoint> advertised(int broker, int port) throws IOException {
+    PodPort requested = new PodPort(access.plan().broker(broker).name(), port);
+    try (PlainForwarder forwarder =
+        PlainForwarder.open(requested, access.dialer(NodeRole.BROKER))) {
+      return BrokerQuestion.advertised(
+          forwarder.endpoint(),
+          access
+              .listenerAt(port)
+              .map(listener -> access.as(MutualTls.ADMIN, listener))
+              .orElseGet(ListenerSecurity.Plaintext::new),
+          RESPONSE);
+    }
+  }
+
+  @Override
+  public OptionalInt brokerAt(Endpoint address, ListenerPlan listener, int expected, Duration limit)
+      throws IOException {
+    return BrokerQuestion.whoAnswers(
+        address, access.as(MutualTls.ADMIN, listener), expected, access.plan().brokerIds(), limit);
+  }
+
+  @Override
+  public BrokerSecurity security(int broker, ListenerPlan listener, ListenerSecurity client) {
+    return BrokerSecurity.at(access.broker(broker, listener), client);
+  }
+
+  @Override
+  public TopicSettingsLog topicSettings() throws IOException {
+    return TopicSettingsLog.read(access.plan(), access);
+  }
+
+  @Override
+  public Stores stores(ClusterPlan plan, Duration limit, boolean discardsDifferences) {
+    MetadataStores stores =
+        new MetadataStores(plan, access, TimeLimit.in(limit), discardsDifferences);
+    return new Stores() {
+      @Override
+      public ZooKeeperMetadata zookeeper() {
+        return stores.zookeeper();
+      }
+
+      @Override
+      public MetadataInventory awaitPhase() {
+        return stores.awaitPhase();
+      }
+
+      @Override
+      public void awaitRollback() {
+        stores.awaitRollback();
+      }
+
+      @Override
+      public Optional<String> copyToZooKeeper() {
+        return stores.copyToZooKeeper();
+      }
+
+      @Override
+      public void returnToZooKeeper() {
+        stores.returnToZooKeeper();
+      }
+    };
+  }
+}

@@ -1,0 +1,63 @@
+package dev.slipway.kubernetes.internal.session;
+
+import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.topic.TopicSettingsLog;
+import dev.slipway.core.migration.MetadataInventory;
+import dev.slipway.core.migration.ZooKeeperMetadata;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.ControllerLook;
+import dev.slipway.core.probe.ServerStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The requests of a deployment to the running nodes of a cluster. All its other requests go to the
+ * API server. The simulation of deployments replaces the nodes by a model.
+ */
+public interface NodeRequests extends BrokerSecurity.Source {
+  /** Opens an admin client through a listener. */
+  ClusterAdmin admin(ListenerPlan listener);
+
+  /** Requests the status of the KRaft quorum from these controllers. */
+  ControllerLook quorum(List<VoterPlan> voters, Duration limit);
+
+  /** Requests the status of a ZooKeeper server. */
+  ServerStatus status(int server, Duration limit) throws IOException;
+
+  /** Returns the addresses that one broker returns to clients at a port, by broker id. */
+  Map<Integer, Endpoint> advertised(int broker, int port) throws IOException;
+
+  /**
+   * Connects to an external address, and returns the id of the broker that responds; empty if it is
+   * none of the cluster's.
+   */
+  OptionalInt brokerAt(Endpoint address, ListenerPlan listener, int expected, Duration limit)
+      throws IOException;
+
+  /** Reads the settings of topics from the log of the KRaft controllers. */
+  TopicSettingsLog topicSettings() throws IOException;
+
+  /** Returns the metadata in ZooKeeper and in the controllers of a migration's plan. */
+  Stores stores(ClusterPlan plan, Duration limit, boolean discardsDifferences);
+
+  /** The methods of {@link dev.slipway.core.migration.MetadataStores} that a deployment calls. */
+  interface Stores {
+    ZooKeeperMetadata zookeeper();
+
+    MetadataInventory awaitPhase();
+
+    void awaitRollback();
+
+    Optional<String> copyToZooKeeper();
+
+    void returnToZooKeeper();
+  }
+}
