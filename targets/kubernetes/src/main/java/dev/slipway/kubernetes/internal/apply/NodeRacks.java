@@ -104,9 +104,11 @@ public final class NodeRacks {
 
   /** Returns the change of the file, if it is needed and outdated. */
   public List<Change> changes() {
-    Optional<String> there = file.read();
-    return (isCopied() && there.isEmpty())
-            || racks().filter(racks -> !there.equals(Optional.of(racks))).isEmpty()
+    List<Optional<String>> there = file.read();
+    return (isCopied() && there.stream().allMatch(Optional::isEmpty))
+            || racks()
+                .filter(racks -> !Set.copyOf(there).equals(Set.of(Optional.of(racks))))
+                .isEmpty()
         ? List.of()
         : List.of(
             new Change(

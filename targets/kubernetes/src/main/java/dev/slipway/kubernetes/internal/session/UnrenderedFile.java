@@ -2,13 +2,18 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,15 +22,26 @@ import java.util.Optional;
  * field manager, so a deployment doesn't delete it, and a change of it restarts no pod.
  */
 public record UnrenderedFile(KubernetesClient client, WorkloadPlan nodes, String name) {
-  /** Returns the ConfigMap, or the Secret that takes its place if a setting is secret. */
-  private Optional<HasMetadata> configuration() {
+  /**
+   * Returns the ConfigMap, or the Secret that takes its place if a setting is secret. Both exist
+   * while the pods change from one to the other.
+   */
+  private List<HasMetadata> configurations() {
     String namespace = nodes.identity().namespace();
-    return Optional.<HasMetadata>ofNullable(
-            client.configMaps().inNamespace(namespace).withName(nodes.name()).get())
-        .or(
-            () ->
-                Optional.ofNullable(
-                    client.secrets().inNamespace(namespace).withName(nodes.name()).get()));
+    List<HasMetadata> both = new ArrayList<>();
+    Optional.ofNullable(client.configMaps().inNamespace(namespace).withName(nodes.name()).get())
+        .ifPresent(both::add);
+    try {
+      Optional.ofNullable(client.secrets().inNamespace(namespace).withName(nodes.name()).get())
+          .filter(secret -> secret.getMetadata().getLabels().containsKey(Labels.CLUSTER))
+          .ifPresent(both::add);
+    } catch (KubernetesClientException e) {
+      // An account that only maintains a cluster without secrets needs no such permission.
+      if (both.isEmpty() || e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+    }
+    return both;
   }
 
   private Optional<String> textIn(HasMetadata configuration) {
@@ -36,16 +52,16 @@ public record UnrenderedFile(KubernetesClient client, WorkloadPlan nodes, String
         .map(files -> files.get(name));
   }
 
-  /** Returns the text; empty if the file doesn't exist. */
-  public Optional<String> read() {
-    return configuration().flatMap(this::textIn);
+  /** Returns the text in each configuration; empty for one that lacks the file. */
+  public List<Optional<String>> read() {
+    return configurations().stream().map(this::textIn).toList();
   }
 
   /** Writes the text, unless the file has it or the workload has no configuration yet. */
   public void write(String text) {
-    configuration()
+    configurations().stream()
         .filter(there -> !textIn(there).equals(Optional.of(text)))
-        .ifPresent(
+        .forEach(
             there ->
                 client
                     .resource(there)
