@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 
 /** Does the recurring work of a running cluster from its stored plan, while it holds the Lease. */
 public final class Maintenance {
-  private static final String PURPOSE = "scheduled maintenance";
 
   private Maintenance() {}
 
@@ -31,10 +30,11 @@ public final class Maintenance {
    */
   public static Changes run(TargetContext target, Supplier<ClusterPlan> deployed) {
     ProgressTracker tracker = target.begin();
-    try (ClusterLease lease = target.lease(deployed.get(), PURPOSE);
+    try (ClusterLease lease = target.lease(deployed.get(), ClusterLease.MAINTENANCE);
         RequestExecutor requests = new RequestExecutor()) {
       lease.takeInTurn(tracker);
-      lease.requireHeld(List.of(PURPOSE));
+      tracker.beginAnew();
+      lease.requireHeld(List.of(ClusterLease.MAINTENANCE));
       // Another deployment may have changed the plan during the wait.
       ClusterPlan plan = deployed.get();
       try (KubernetesAccess access = new KubernetesAccess(target, plan)) {

@@ -37,6 +37,11 @@ import org.slf4j.LoggerFactory;
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/leases/">Kubernetes: Leases</a>
  */
 public final class ClusterLease implements AutoCloseable {
+  /**
+   * The purpose of scheduled maintenance. It waits for any other change, and others wait for it.
+   */
+  public static final String MAINTENANCE = "scheduled maintenance";
+
   static final Duration LENGTH = Duration.ofSeconds(15);
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterLease.class);
@@ -169,9 +174,12 @@ public final class ClusterLease implements AutoCloseable {
     return purpose.equals(annotation(other, PURPOSE));
   }
 
-  /** Checks whether the holder has another purpose and is alive. */
+  /** Checks whether the holder is alive and makes another change. Maintenance makes none. */
   private boolean isOpposed(Lease other) {
-    return !isSamePurpose(other) && (renewals.isRenewed(other) || isRecent(other));
+    return !isSamePurpose(other)
+        && !purpose.equals(MAINTENANCE)
+        && !annotation(other, PURPOSE).equals(MAINTENANCE)
+        && (renewals.isRenewed(other) || isRecent(other));
   }
 
   /**
