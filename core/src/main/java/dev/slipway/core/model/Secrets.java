@@ -33,15 +33,16 @@ public final class Secrets {
           "api.key",
           "api_key",
           "api-key");
-
-  private static final String END = "token";
+  private static final List<String> ENDS =
+      List.of(
+          "token", "account.key", "encryption.key", "connection.string", "user.info", "passphrase");
 
   private Secrets() {}
 
   /** Checks whether the setting with the given name contains a secret. */
   public static boolean isSecret(String setting) {
     String name = setting.toLowerCase(Locale.ROOT);
-    return name.endsWith(END) || PARTS.stream().anyMatch(name::contains);
+    return ENDS.stream().anyMatch(name::endsWith) || PARTS.stream().anyMatch(name::contains);
   }
 
   /** Checks whether the value is the mask instead of a real value. */
