@@ -1,5 +1,7 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
@@ -48,6 +50,17 @@ public interface ClusterAdmin extends AutoCloseable {
    */
   default Map<String, String> topicDifferences(List<TopicPlan> topics) {
     return Map.of();
+  }
+
+  /**
+   * Reads those topics that exist, by name.
+   *
+   * @param settings the names of the settings to read, by topic
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default Map<String, TopicState> topics(Map<String, Set<String>> settings) {
+    throw new IllegalStateException(
+        getClass().getName() + " can't read topics (expected: the one of slipway-verify)");
   }
 
   /**
@@ -191,6 +204,16 @@ public interface ClusterAdmin extends AutoCloseable {
   }
 
   /**
+   * Returns what {@link #ensureUsers} would change. Any broker can respond.
+   *
+   * @param logsIn whether existing passwords are checked, which needs the planned listeners
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default List<Delta> userChanges(UserUpdate users, boolean logsIn) {
+    throw withoutSecurity();
+  }
+
+  /**
    * Sets the ACLs, passwords and quotas of the users, and returns when each broker applies them.
    *
    * @throws IllegalStateException if the brokers refuse or don't respond; the message has the
@@ -201,8 +224,8 @@ public interface ClusterAdmin extends AutoCloseable {
   }
 
   /**
-   * Sets the ACLs of the users and deletes the passwords of former ones, through any broker that
-   * responds. The others apply the change when they return.
+   * Sets the ACLs, passwords and quotas of the users through any broker that responds. The others
+   * apply the change when they return.
    *
    * @throws IllegalStateException if the brokers refuse or don't respond; the message has the
    *     reason

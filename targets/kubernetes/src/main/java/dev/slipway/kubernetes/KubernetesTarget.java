@@ -112,6 +112,10 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * deployment that replaces the exposure returns after that time. If unspecified, the old exposure
    * is removed as soon as the new one is verified.
    *
+   * <p>If brokers restart for the new exposure, as with KRaft, the old one can only be kept for the
+   * same listener and port, without TLS and without a host port. Otherwise the deployment is
+   * refused.
+   *
    * @throws IllegalArgumentException if the time is not positive
    */
   @CheckReturnValue
@@ -304,7 +308,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * Does the work that a running cluster needs from time to time, without its specification: it
    * renews certificates that are due, reads the signing keys of tokens and the racks of Kubernetes
    * nodes, and follows changed addresses. Nothing else changes, and no pod restarts. A deployment
-   * that is going on is awaited.
+   * that is going on is awaited, for at most the time of {@link #readyWithin}.
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
@@ -345,9 +349,8 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * the deployment.
    *
    * <p>Objects that the API server would refuse have the action {@code REFUSE}, as far as the
-   * account may patch them. If all brokers serve, keep their listeners, and the account may forward
-   * their ports, then the addresses, settings, topics and users of the running Kafka are compared
-   * too.
+   * account may patch them. The topics, settings and users of the running Kafka are compared
+   * through the brokers that are ready. {@link Summary#notCompared()} has what couldn't be read.
    *
    * @throws InvalidPlanException if the specification can't be planned
    * @throws ApplyException if {@link #deploy} would refuse the change before it begins

@@ -100,7 +100,8 @@ final class Deployer implements AutoCloseable {
             client.api(),
             difference.observed().kafkaVersion(),
             difference.plan().clusterId());
-    List<Risk> risks = new ArrayList<>(SpecRisks.of(before, difference.plan(), Map.of()));
+    List<Risk> risks =
+        new ArrayList<>(SpecRisks.of(before, difference.plan(), target.providers().json()));
     BrokerProtocol.of(difference.plan().spec().kafka())
         .filter(
             next ->

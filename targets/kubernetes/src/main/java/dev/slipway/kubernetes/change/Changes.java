@@ -36,7 +36,7 @@ public record Changes(List<Step> steps, Summary summary, List<Problem> warnings)
     return steps.stream().flatMap(step -> step.changes().stream()).toList();
   }
 
-  /** Checks whether there is nothing to change. */
+  /** Checks whether there are no steps. Parts in {@link Summary#notCompared()} may still differ. */
   public boolean isEmpty() {
     return steps.isEmpty();
   }
@@ -73,7 +73,7 @@ public record Changes(List<Step> steps, Summary summary, List<Problem> warnings)
   }
 
   private String summaryAndSteps() {
-    return isEmpty()
+    return isEmpty() && summary.notCompared().isEmpty()
         ? "nothing to change"
         : Stream.concat(
                 Stream.of("summary\n  " + String.join("\n  ", summary.lines()))

@@ -33,7 +33,7 @@ final class ChangesPage {
         + section("Summary", changes.summary().lines())
         + section("Warnings", WarningTexts.of(changes.warnings()))
         + (changes.isEmpty()
-            ? "<p>Nothing to change.</p>\n"
+            ? (changes.summary().notCompared().isEmpty() ? "<p>Nothing to change.</p>\n" : "")
             : changes.steps().stream()
                 .map(ChangesPage::step)
                 .collect(Collectors.joining("", "<ol>\n", "</ol>\n")))

@@ -16,7 +16,10 @@ public record Risk(Kind kind, String description) {
   public enum Kind {
     /** A change that no later deployment can undo, such as more partitions. */
     IRREVERSIBLE("irreversible"),
-    /** A change that deletes records or metadata, at once or by retention. */
+    /**
+     * A change that deletes records or metadata, at once or by retention, or after which a failure
+     * can lose more of them.
+     */
     DELETES_DATA("deletes data"),
     /** A change during or after which clients with their present settings fail. */
     INTERRUPTS_CLIENTS("interrupts clients"),

@@ -13,14 +13,27 @@ import java.util.stream.Stream;
  * @param risks the consequences that somebody should approve
  * @param approval a digest of the change and of the state that it begins with, for {@code
  *     KubernetesTarget.deployApproved}; empty if the change is not from its {@code diff}
+ * @param notCompared the parts of the running cluster that couldn't be read, each with the reason.
+ *     A deployment may change them without a step or a risk.
  */
-public record Summary(List<String> specification, int restarts, List<Risk> risks, String approval) {
+public record Summary(
+    List<String> specification,
+    int restarts,
+    List<Risk> risks,
+    String approval,
+    List<String> notCompared) {
   static final Summary NONE = new Summary(List.of(), 0, List.of(), "");
+
+  /** Creates the summary of a change for which everything was compared. */
+  public Summary(List<String> specification, int restarts, List<Risk> risks, String approval) {
+    this(specification, restarts, risks, approval, List.of());
+  }
 
   /** Copies the lists. */
   public Summary {
     specification = List.copyOf(specification);
     risks = List.copyOf(risks);
+    notCompared = List.copyOf(notCompared);
   }
 
   /** Checks whether the change has a risk of this kind. */
@@ -32,12 +45,16 @@ public record Summary(List<String> specification, int restarts, List<Risk> risks
     return Stream.of(
             specification.stream(),
             Stream.of("pods that restart: " + restarts).filter(line -> restarts > 0),
-            risks.stream().map(Risk::toString))
+            risks.stream().map(Risk::toString),
+            notCompared.stream().map(part -> "not compared: " + part))
         .flatMap(lines -> lines)
         .toList();
   }
 
-  /** Returns a line for each option, one for the restarts, and one for each risk. */
+  /**
+   * Returns a line for each option, one for the restarts, and one for each risk and each part that
+   * wasn't compared.
+   */
   @Override
   public String toString() {
     return String.join("\n", lines());

@@ -305,6 +305,7 @@ class DiffClusterTest {
             object ->
                 !object.equals("all brokers")
                     && !object.startsWith("Topic ")
+                    && !object.startsWith("ACL of ")
                     && !object.startsWith("User:"))
         .collect(Collectors.toCollection(TreeSet::new));
   }

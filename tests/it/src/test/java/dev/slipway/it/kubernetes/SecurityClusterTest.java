@@ -245,8 +245,7 @@ class SecurityClusterTest {
         .create();
     Changes changes = target.diff(more);
     output.add(changes);
-    assertThat(changes.toString())
-        .contains("User:billing: other password", "User:audit: other ACLs");
+    assertThat(changes.toString()).contains("User:billing: other password", "create ACL of audit");
     Map<String, Object> audit;
     try (KubernetesDeployment changed = target.deploy(more)) {
       audit = changed.clientSettingsAs("audit", "scram");

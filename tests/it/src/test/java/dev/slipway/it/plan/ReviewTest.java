@@ -1,22 +1,23 @@
 package dev.slipway.it.plan;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
-import dev.slipway.kubernetes.internal.review.AclChanges;
-import dev.slipway.kubernetes.internal.review.PlannedTopicChanges;
+import dev.slipway.kubernetes.internal.review.DeltaTexts;
+import dev.slipway.kubernetes.internal.review.PlannedChanges;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecRisks;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class ReviewTest {
   }
 
   private static List<Risk> risks(ClusterSpec deployed, ClusterSpec next) {
-    return SpecRisks.of(plan(deployed), plan(next), Map.of());
+    return SpecRisks.of(plan(deployed), plan(next), SpecJson.create());
   }
 
   @Test
@@ -93,10 +94,10 @@ class ReviewTest {
     ClusterPlan one = plan(cluster("shop").zookeeper(1).kafka(1).build());
     ClusterPlan three = plan(cluster("shop").zookeeper(1).kafka(3).build());
 
-    assertThat(PlannedTopicChanges.ofAddedBrokers(one, three))
+    assertThat(PlannedChanges.ofAddedBrokers(one, three))
         .containsEntry("__consumer_offsets", "replicas 1 → 3, if it exists")
         .containsKeys(ClusterPlan.PROBE_TOPIC, "of any client");
-    assertThat(PlannedTopicChanges.ofAddedBrokers(three, three)).isEmpty();
+    assertThat(PlannedChanges.ofAddedBrokers(three, three)).isEmpty();
   }
 
   @Test
@@ -129,6 +130,24 @@ class ReviewTest {
   }
 
   @Test
+  void findsRisksOfRemovedOptions() {
+    ClusterSpec plain = cluster("shop").kraft().kafka(3).expose(loadBalancerPerBroker()).build();
+    ClusterSpec guarded =
+        cluster(plain)
+            .kafka(KafkaSpec.Builder::zonesAsRacks)
+            .expose(loadBalancerPerBroker().sourceRange("192.0.2.0/24"))
+            .networkPolicies()
+            .build();
+
+    assertThat(risks(guarded, plain))
+        .extracting(Risk::toString)
+        .contains(
+            "weakens security: networkPolicies(...) is left out: every pod can connect",
+            "weakens security: more clients may get access: listeners[external].exposure.sourceRanges",
+            "deletes data: a failure can lose records that it doesn't lose now: kafka.rackLabel");
+  }
+
+  @Test
   void findsSecurityThatIsLeftOut() {
     List<Risk> risks = risks(SECURED, cluster("shop").kraft().kafka(3).build());
 
@@ -147,7 +166,7 @@ class ReviewTest {
                 security -> security.user("billing", user -> user.produce("orders").consume("*")))
             .build();
 
-    assertThat(AclChanges.of(Optional.of(plan(SECURED)), plan(next)).changes())
+    assertThat(DeltaTexts.ofUsers(PlannedChanges.acls(Optional.of(plan(SECURED)), plan(next))))
         .extracting(Object::toString)
         .containsExactly(
             "create ACL of billing: allow READ on TOPIC *",

@@ -1,5 +1,7 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.TopicPlan;
@@ -26,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -41,7 +42,6 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
@@ -100,8 +100,34 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public Map<String, String> topicDifferences(List<TopicPlan> topics) {
+    Map<String, Set<String>> settings = new HashMap<>();
+    topics.forEach(topic -> settings.put(topic.name(), topic.settings().keySet()));
+    return texts(TopicState.deltas(topics, topics(settings), Map.of()));
+  }
+
+  private static Map<String, String> texts(List<Delta> deltas) {
+    Map<String, String> texts = new TreeMap<>();
+    for (Delta delta : deltas) {
+      texts.merge(
+          delta.subject().name(),
+          (delta.path()
+                  + " "
+                  + delta.before().orElse("none")
+                  + " → "
+                  + delta.after().orElse("none"))
+              .strip(),
+          (first, next) -> first + "; " + next);
+    }
+    return texts;
+  }
+
+  @Override
+  public Map<String, TopicState> topics(Map<String, Set<String>> settings) {
     try {
-      return new TopicChanges(admin, replicas, topics, Deadline.adaptive(ANSWER)).differences();
+      return Deadline.adaptive(ANSWER)
+          .retryRequest(
+              () -> TopicReader.states(admin, settings),
+              UnknownTopicOrPartitionException.class::isInstance);
     } catch (ExecutionException | TimeoutException e) {
       throw failure(e);
     }
@@ -147,14 +173,10 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public Map<String, Integer> partitionCounts(Collection<String> topics) {
-    try {
-      Set<String> there = new TreeSet<>(topics);
-      there.retainAll(answer(admin.listTopics().names()));
-      return TopicReader.describe(admin, there).values().stream()
-          .collect(Collectors.toMap(TopicDescription::name, topic -> topic.partitions().size()));
-    } catch (ExecutionException | TimeoutException e) {
-      throw failure(e);
-    }
+    Map<String, Set<String>> noSettings = new HashMap<>();
+    topics.forEach(topic -> noSettings.put(topic, Set.of()));
+    return topics(noSettings).entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, topic -> topic.getValue().partitions()));
   }
 
   @Override
@@ -380,8 +402,13 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public Map<String, String> userDifferences(UserUpdate users) {
+    return texts(userChanges(users, true));
+  }
+
+  @Override
+  public List<Delta> userChanges(UserUpdate users, boolean logsIn) {
     try {
-      return new UserSynchronizer(admin, users).differences();
+      return new UserSynchronizer(admin, users).changes(logsIn);
     } catch (ExecutionException | TimeoutException | IOException e) {
       throw failure(e);
     }
@@ -400,7 +427,7 @@ public final class KafkaAdmin implements ClusterAdmin {
   public void ensurePermissions(UserUpdate users) {
     try {
       new UserSynchronizer(admin, users).ensurePermissions();
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException | TimeoutException | IOException e) {
       throw failure(e);
     }
   }

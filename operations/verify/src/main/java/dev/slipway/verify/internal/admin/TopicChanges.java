@@ -17,12 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -78,41 +74,6 @@ final class TopicChanges {
       wasRefused |= e instanceof RequestRefusedException;
     }
     return refusals;
-  }
-
-  /** Returns the differences between the topics and the plan, by name, without changes. */
-  Map<String, String> differences() throws ExecutionException, TimeoutException {
-    Set<String> there = new TreeSet<>(answer(admin.listTopics().names()));
-    there.retainAll(planned.keySet());
-    Map<String, String> differences = new TreeMap<>();
-    BinaryOperator<String> both = (first, next) -> first + "; " + next;
-    differingSettings(there)
-        .forEach(
-            (topic, settings) ->
-                differences.put(
-                    topic.name(),
-                    "its settings differ from "
-                        + settings.stream()
-                            .map(AlterConfigOp::configEntry)
-                            .map(setting -> setting.name() + "=" + setting.value())
-                            .toList()));
-    for (TopicDescription topic : describe(there).values()) {
-      TopicPlan wanted = planned(topic.name());
-      if (hasOtherCopies(topic, wanted)) {
-        differences.merge(
-            topic.name(), "not all its partitions have " + wanted.replicas() + " replicas", both);
-      }
-      if (topic.partitions().size() != wanted.partitions()) {
-        differences.merge(
-            topic.name(),
-            topic.partitions().size() + " partitions (expected: " + wanted.partitions() + ")",
-            both);
-      }
-    }
-    planned.keySet().stream()
-        .filter(topic -> !there.contains(topic))
-        .forEach(topic -> differences.put(topic, "it does not exist"));
-    return differences;
   }
 
   /**

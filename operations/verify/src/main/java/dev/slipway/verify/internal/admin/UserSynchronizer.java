@@ -1,11 +1,13 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
-import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -24,18 +26,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,6 +44,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -89,39 +89,33 @@ final class UserSynchronizer {
         .forEach(acl -> acls.add(binding(SharedPermissions.EVERY_USER, acl)));
   }
 
-  /** Returns what differs, by principal. */
-  Map<String, String> differences() throws ExecutionException, TimeoutException, IOException {
-    Map<String, String> differences = new TreeMap<>();
-    BiConsumer<String, Stream<String>> add =
-        (what, principals) ->
-            principals
-                .distinct()
-                .forEach(
-                    principal ->
-                        differences.merge(
-                            principal, "other " + what, (first, next) -> first + ", " + what));
-    Set<AclBinding> existing = aclsOf(firstBroker());
-    Map<String, Set<String>> entries = new TreeMap<>();
-    without(acls, existing)
+  /**
+   * Returns the changes of ACLs, passwords and quotas.
+   *
+   * @param logsIn whether existing passwords are checked
+   */
+  List<Delta> changes(boolean logsIn) throws ExecutionException, TimeoutException, IOException {
+    List<Delta> deltas = new ArrayList<>(Delta.ofAcls(plans(managedAcls()), plans(acls)));
+    var existing = KafkaAdmin.answer(admin.describeUserScramCredentials().all());
+    for (UserScramCredentialAlteration change : passwordChanges(existing, logsIn)) {
+      deltas.add(
+          Delta.of(
+              new Subject.Password(USER + change.user()),
+              "password",
+              existing.containsKey(change.user()) ? Secrets.MASK : null,
+              change instanceof UserScramCredentialUpsertion ? Secrets.MASK : null));
+    }
+    Map<QuotaEntity, Map<String, Double>> quotas = managedQuotas();
+    plannedQuotas(quotas)
         .forEach(
-            acl ->
-                entries
-                    .computeIfAbsent(acl.entry().principal(), first -> new TreeSet<>())
-                    .add("add " + text(acl)));
-    without(existing, acls)
-        .forEach(
-            acl ->
-                entries
-                    .computeIfAbsent(acl.entry().principal(), first -> new TreeSet<>())
-                    .add("remove " + text(acl)));
-    entries.forEach((principal, texts) -> differences.put(principal, "other ACLs " + texts));
-    add.accept("password", passwordChanges().stream().map(change -> USER + change.user()));
-    add.accept(
-        "quotas",
-        quotaChanges().stream()
-            .map(change -> QuotaEntities.of(change.entity()))
-            .map(entity -> entity.onlyUser().map(user -> USER + user).orElseGet(entity::toString)));
-    return differences;
+            (entity, planned) ->
+                deltas.addAll(
+                    Delta.between(
+                        new Subject.Quotas(
+                            entity.onlyUser().map(user -> USER + user).orElseGet(entity::toString)),
+                        quotas.getOrDefault(entity, Map.of()),
+                        planned)));
+    return deltas.stream().distinct().toList();
   }
 
   /**
@@ -129,10 +123,7 @@ final class UserSynchronizer {
    * passwords.
    */
   void ensure(Deadline deadline) throws ExecutionException, TimeoutException, IOException {
-    List<ClientQuotaAlteration> quotas = quotaChanges();
-    for (List<ClientQuotaAlteration> batch : Batches.of(quotas, quota -> quota.ops().size())) {
-      KafkaAdmin.answer(admin.alterClientQuotas(batch).all());
-    }
+    alterQuotas();
     List<UserScramCredentialAlteration> passwords = passwordChanges();
     // Kafka refuses two changes of the same user in one request.
     alter(passwords);
@@ -159,13 +150,20 @@ final class UserSynchronizer {
     }
   }
 
-  /** Sets the ACLs and deletes passwords, without a request to a particular broker. */
-  void ensurePermissions() throws ExecutionException, TimeoutException {
-    replaceAcls(
-        KafkaAdmin.answer(admin.describeAcls(AclBindingFilter.ANY).values()).stream()
-            .filter(acl -> isManaged(acl.entry().principal()))
-            .collect(Collectors.toSet()));
+  /** Carries out the changes through the brokers that run, and waits for none of them. */
+  void ensurePermissions() throws ExecutionException, TimeoutException, IOException {
+    replaceAcls(managedAcls());
+    alterQuotas();
+    // Deletions need no login, for which the brokers may lack the listener.
     alter(passwordDeletions(KafkaAdmin.answer(admin.describeUserScramCredentials().all())));
+    alter(
+        passwordChanges().stream().filter(UserScramCredentialUpsertion.class::isInstance).toList());
+  }
+
+  private Set<AclBinding> managedAcls() throws ExecutionException, TimeoutException {
+    return KafkaAdmin.answer(admin.describeAcls(AclBindingFilter.ANY).values()).stream()
+        .filter(acl -> isManaged(acl.entry().principal()))
+        .collect(Collectors.toSet());
   }
 
   /** Sends changes of passwords. A request can have only one for each user. */
@@ -210,8 +208,13 @@ final class UserSynchronizer {
     }
   }
 
-  private int firstBroker() {
-    return cluster.brokers().get(0).id();
+  /** Returns the first planned broker that is registered. */
+  private int firstBroker() throws ExecutionException, TimeoutException {
+    return KafkaAdmin.answer(admin.describeCluster().nodes()).stream()
+        .map(Node::id)
+        .filter(cluster.brokerIds()::contains)
+        .min(Integer::compare)
+        .orElseThrow(() -> new TimeoutException("no planned broker is registered"));
   }
 
   private boolean isManaged(String principal) {
@@ -283,14 +286,20 @@ final class UserSynchronizer {
 
   private List<UserScramCredentialAlteration> passwordChanges()
       throws ExecutionException, TimeoutException, IOException {
-    var existing = KafkaAdmin.answer(admin.describeUserScramCredentials().all());
+    return passwordChanges(KafkaAdmin.answer(admin.describeUserScramCredentials().all()), true);
+  }
+
+  private List<UserScramCredentialAlteration> passwordChanges(
+      Map<String, UserScramCredentialsDescription> existing, boolean logsIn)
+      throws ExecutionException, TimeoutException, IOException {
     List<UserScramCredentialAlteration> changes = passwordDeletions(existing);
+    List<String> stored =
+        users.stream()
+            .map(UserPlan::name)
+            .filter(user -> update.password(user).isPresent() && existing.containsKey(user))
+            .toList();
     Set<String> accepted =
-        accepted(
-            users.stream()
-                .map(UserPlan::name)
-                .filter(user -> update.password(user).isPresent() && existing.containsKey(user))
-                .toList());
+        logsIn && !stored.isEmpty() ? accepted(stored, firstBroker()) : Set.copyOf(stored);
     for (UserPlan user : users) {
       Optional<String> password = update.password(user.name());
       if (password.isPresent() && !accepted.contains(user.name())) {
@@ -324,7 +333,8 @@ final class UserSynchronizer {
     return deletions;
   }
 
-  private List<ClientQuotaAlteration> quotaChanges() throws ExecutionException, TimeoutException {
+  private Map<QuotaEntity, Map<String, Double>> managedQuotas()
+      throws ExecutionException, TimeoutException {
     Map<QuotaEntity, Map<String, Double>> existing = new HashMap<>();
     KafkaAdmin.answer(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
         .forEach((entity, quotas) -> existing.put(QuotaEntities.of(entity), quotas));
@@ -334,33 +344,47 @@ final class UserSynchronizer {
             entity ->
                 !managed.contains(USER + entity.word())
                     && entity.onlyUser().filter(user -> isManaged(USER + user)).isEmpty());
+    return existing;
+  }
+
+  /** Returns the planned quotas, and empty ones for the existing entities that have none. */
+  private Map<QuotaEntity, Map<String, Double>> plannedQuotas(
+      Map<QuotaEntity, Map<String, Double>> existing) {
     Map<QuotaEntity, Map<String, Double>> wanted = new LinkedHashMap<>();
     existing.keySet().forEach(entity -> wanted.put(entity, Map.of()));
     wanted.putAll(SharedPermissions.quotas(update.plan()));
-    List<ClientQuotaAlteration> changes = new ArrayList<>();
-    wanted.forEach(
-        (entity, quotas) -> {
-          Map<String, Double> before = existing.getOrDefault(entity, Map.of());
-          if (!before.equals(quotas)) {
-            changes.add(
-                new ClientQuotaAlteration(
-                    QuotaEntities.inKafka(entity),
-                    Stream.concat(before.keySet().stream(), quotas.keySet().stream())
-                        .distinct()
-                        .map(name -> new ClientQuotaAlteration.Op(name, quotas.get(name)))
-                        .toList()));
-          }
-        });
-    return changes;
+    return wanted;
   }
 
-  /** Returns the users whose passwords the first broker accepts. */
-  private Set<String> accepted(List<String> names) throws IOException, TimeoutException {
+  private void alterQuotas() throws ExecutionException, TimeoutException {
+    Map<QuotaEntity, Map<String, Double>> existing = managedQuotas();
+    List<ClientQuotaAlteration> changes = new ArrayList<>();
+    plannedQuotas(existing)
+        .forEach(
+            (entity, quotas) -> {
+              Map<String, Double> before = existing.getOrDefault(entity, Map.of());
+              if (!before.equals(quotas)) {
+                changes.add(
+                    new ClientQuotaAlteration(
+                        QuotaEntities.inKafka(entity),
+                        Stream.concat(before.keySet().stream(), quotas.keySet().stream())
+                            .distinct()
+                            .map(name -> new ClientQuotaAlteration.Op(name, quotas.get(name)))
+                            .toList()));
+              }
+            });
+    for (List<ClientQuotaAlteration> batch : Batches.of(changes, quota -> quota.ops().size())) {
+      KafkaAdmin.answer(admin.alterClientQuotas(batch).all());
+    }
+  }
+
+  /** Returns the users whose passwords a broker accepts. */
+  private Set<String> accepted(List<String> names, int broker)
+      throws IOException, TimeoutException {
     ExecutorService threads = Executors.newFixedThreadPool(LOGINS);
     try {
       Map<String, Future<Optional<Boolean>>> logins = new LinkedHashMap<>();
-      names.forEach(
-          user -> logins.put(user, threads.submit(() -> acceptsPassword(firstBroker(), user))));
+      names.forEach(user -> logins.put(user, threads.submit(() -> acceptsPassword(broker, user))));
       Set<String> accepted = new HashSet<>();
       for (Map.Entry<String, Future<Optional<Boolean>>> login : logins.entrySet()) {
         if (login.getValue().get().orElse(false)) {
@@ -381,15 +405,18 @@ final class UserSynchronizer {
     }
   }
 
-  private static String text(AclBinding acl) {
-    return acl.entry().permissionType().name().toLowerCase(Locale.ROOT)
-        + " "
-        + acl.entry().operation()
-        + " on "
-        + acl.pattern().resourceType()
-        + " "
-        + PrintableText.of(acl.pattern().name())
-        + (acl.pattern().patternType() == PatternType.PREFIXED ? "*" : "")
-        + (acl.entry().host().equals("*") ? "" : " from " + acl.entry().host());
+  private static Set<AclPlan> plans(Set<AclBinding> acls) {
+    return acls.stream()
+        .map(
+            acl ->
+                new AclPlan(
+                    acl.entry().principal().replaceFirst("^" + USER, ""),
+                    acl.pattern().resourceType().name(),
+                    acl.pattern().name(),
+                    acl.pattern().patternType() == PatternType.PREFIXED,
+                    acl.entry().operation().name(),
+                    acl.entry().permissionType() == AclPermissionType.DENY,
+                    acl.entry().host()))
+        .collect(Collectors.toSet());
   }
 }

@@ -137,12 +137,13 @@ public record Difference(
 
   /** Checks whether the pods of all planned brokers are ready. */
   public boolean brokersAreReady() {
+    return PodNames.nodes(rendered.plan(), NodeRole.BROKER).stream().allMatch(this::isReady);
+  }
+
+  public boolean isReady(String pod) {
     return observed
         .all(Pod.class)
-        .filter(PodHealth::isReady)
-        .map(pod -> pod.getMetadata().getName())
-        .collect(Collectors.toSet())
-        .containsAll(PodNames.nodes(rendered.plan(), NodeRole.BROKER));
+        .anyMatch(one -> one.getMetadata().getName().equals(pod) && PodHealth.isReady(one));
   }
 
   /** Checks whether listeners or addresses of running brokers have to change. */

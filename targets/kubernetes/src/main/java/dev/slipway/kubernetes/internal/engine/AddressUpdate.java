@@ -122,7 +122,7 @@ final class AddressUpdate {
           DeploymentSteps.changes(
               difference.with(
                   new ConfigurationDrift(
-                      advertising.drift(difference, true).addresses(), Map.of(), Map.of())));
+                      advertising.addressDrift(difference), Map.of(), Map.of())));
       if (!drift.isEmpty()) {
         before.accept(wanted);
         reaching(wanted, advertising::update);

@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.UnresolvedNames;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -28,10 +29,12 @@ import dev.slipway.kubernetes.internal.step.Rollout;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Deploys a cluster on Kubernetes, or changes it so that it matches a specification.
@@ -41,7 +44,8 @@ import java.util.UUID;
  *   <li>{@link ClusterStateReader} compares them with the cluster.
  *   <li>The stage ends if no step {@linkplain DeploymentSteps#haveWork has work}.
  *   <li>{@link Preconditions} refuses what can't be carried out, before anything is changed.
- *   <li>{@link ClusterLease} excludes other deployments of the cluster.
+ *   <li>{@link ClusterLease} excludes other deployments of the cluster. Under it, the stored state
+ *       must be unchanged, and the changes must have their approval.
  *   <li>{@link DeploymentSteps} carries out the changes, in order.
  * </ol>
  */
@@ -120,7 +124,9 @@ public final class ClusterDeployer {
     approval.ifPresent(
         approved -> {
           Changes now = review(context, preconditions, stage, difference);
-          if (!now.summary().approval().equals(approved)) {
+          // The deployment may compare more than the approved diff has, but not less.
+          if (!now.summary().approval().equals(approved)
+              && !(now.summary().approval() + Review.PARTIAL).equals(approved)) {
             throw new ApplyException(
                 FailureCode.NOT_APPROVED,
                 "Cluster '"
@@ -129,7 +135,11 @@ public final class ClusterDeployer {
                     + now.summary().approval()
                     + " (expected: "
                     + PrintableText.of(approved)
-                    + "), so the cluster or the specification has changed since; nothing was changed\n  fix: review the result of diff(...) again, and pass its summary().approval()");
+                    + "), so the cluster or the specification has changed since"
+                    + now.summary().notCompared().stream()
+                        .map(part -> "; not compared: " + part)
+                        .collect(Collectors.joining())
+                    + "; nothing was changed\n  fix: review the result of diff(...) again, and pass its summary().approval()");
           }
         });
   }
@@ -137,13 +147,14 @@ public final class ClusterDeployer {
   /** Carries out stages until the cluster matches the specification. */
   private KubernetesAccess deploy() {
     DeploymentPlanner planner = context.planner();
+    String state = stateVersion();
     DesiredState stage = planner.next();
     KubernetesAccess access = new KubernetesAccess(context.target(), stage.plan());
     try {
       access.openNamedPorts();
       while (true) {
 
-        boolean complete = reconcile(stage, access);
+        boolean complete = reconcile(stage, state, access);
         if (complete && stage.isLast() && !hasOtherAddresses(access.plan())) {
           UnresolvedNames.report(access.plan(), context.requests(), context.tracker());
           return access;
@@ -152,6 +163,7 @@ public final class ClusterDeployer {
         if (complete && !stage.isLast()) {
           complete(stage);
         }
+        state = stateVersion();
         stage = planner.next();
       }
     } catch (RuntimeException e) {
@@ -163,10 +175,11 @@ public final class ClusterDeployer {
   /**
    * Carries out one stage.
    *
+   * @param state the version of the stored state before the stage was planned
    * @return false if the stage has to be planned again, since the cluster may have changed while
    *     this method waited for another deployment or for deletions
    */
-  private boolean reconcile(DesiredState stage, KubernetesAccess access) {
+  private boolean reconcile(DesiredState stage, String state, KubernetesAccess access) {
     RenderedPlan rendered = stage.rendered();
     ProgressTracker tracker = context.tracker();
     tracker.report("plan", stage.plan().toString());
@@ -179,9 +192,12 @@ public final class ClusterDeployer {
     if (preconditions.reportingMissingPermissions(rendered, () -> lease.awaitOthers(tracker))) {
       return false;
     }
-    requireApproved(stage, difference);
     access.updatePlan(stage.plan());
-    if (!lease.isAbandoned() && !DeploymentSteps.haveWork(context, access, difference)) {
+    if (lease.isAbandoned()) {
+      // A refusal under the Lease would delete its record of the interrupted deployment.
+      requireApproved(stage, difference);
+    } else if (!DeploymentSteps.haveWork(context, access, difference)) {
+      requireApproved(stage, difference);
       approval = Optional.empty();
       new MeshTransition(context).check(rendered);
       finishStage(difference);
@@ -196,20 +212,48 @@ public final class ClusterDeployer {
         .forEach(risk -> tracker.warn("patches", "this deployment " + risk));
     try (Rollout rollout = new Rollout(context, access, stage, difference, lease)) {
       rollout.decommission().check();
+      Optional<String> approved = approval;
       if (!difference.of(Step.Kind.NAMESPACES).isEmpty()) {
+        // The Lease needs its namespace, whose creation is the first change.
+        requireApproved(stage, difference);
         approval = Optional.empty();
       }
       DeploymentSteps.createNamespaces(rollout);
       preconditions.requireAccepted(difference);
       try (lease) {
-        if (!lease.take(tracker)) {
+        if (!lease.take(tracker) || !state.equals(stateVersion())) {
+          approval = approved;
           return false;
+        }
+        if (approval.isPresent()) {
+          requireApproved(stage, context.reader().read(rendered));
         }
         approval = Optional.empty();
         DeploymentSteps.run(rollout);
         finishStage(rollout.difference());
         return true;
       }
+    }
+  }
+
+  /**
+   * Returns the version of the state ConfigMap, which each change of the specification replaces.
+   */
+  private String stateVersion() {
+    ClusterSpec spec = context.planner().spec();
+    try {
+      ConfigMap state =
+          context
+              .client()
+              .configMaps()
+              .inNamespace(spec.namespaces().kafka())
+              .withName(OwnerObject.name(spec.name()))
+              .get();
+      return state == null ? "" : state.getMetadata().getResourceVersion();
+    } catch (KubernetesClientException e) {
+      // The check of permissions reports all that are missing.
+      FactsReader.requireForbidden(e);
+      return "";
     }
   }
 

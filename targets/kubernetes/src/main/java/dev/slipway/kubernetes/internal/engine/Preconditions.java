@@ -13,10 +13,13 @@ import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.DeployedPlan;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.preflight.ForeignWorkloads;
+import dev.slipway.kubernetes.internal.preflight.OldListenerCheck;
 import dev.slipway.kubernetes.internal.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.preflight.RetainedVolumeCheck;
 import dev.slipway.kubernetes.internal.preflight.SuspendedStatefulSets;
@@ -122,6 +125,14 @@ final class Preconditions {
     DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers())
         .ifPresent(deployed -> SuspendedStatefulSets.check(difference, deployed));
     UnsupportedChanges.check(difference, planner.spec());
+    if (!target.options().transition().keepOld().isZero()) {
+      DeployedPlan.of(
+              planner.spec().name(),
+              difference.observed(),
+              target.providers(),
+              new FactsReader(target)::readDeployed)
+          .ifPresent(deployed -> OldListenerCheck.run(deployed, difference.rendered().plan()));
+    }
     RetainedVolumeCheck.check(difference.rendered(), difference.observed());
     RetainedVolumeCheck.checkRestart(difference);
     NodeRacks.of(target, difference.rendered().plan()).ifPresent(NodeRacks::requirePossible);

@@ -3,31 +3,23 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.Severity;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Summary;
-import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
-import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
-import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
 import dev.slipway.kubernetes.internal.observe.ClusterSecrets;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
-import dev.slipway.kubernetes.internal.review.AclChanges;
-import dev.slipway.kubernetes.internal.review.PlannedTopicChanges;
+import dev.slipway.kubernetes.internal.planning.Stage;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecRisks;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
@@ -37,7 +29,6 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
-import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.render.SecretSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -49,16 +40,17 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Describes a deployment before it begins: its steps, what they change in Kafka, and its summary.
  */
 final class Review {
+  /** The end of an approval for which a part of the running Kafka couldn't be read. */
+  static final String PARTIAL = "-partial";
+
   private static final int MOST_REASONS = 5;
   private static final int APPROVAL_LENGTH = 20;
 
@@ -103,8 +95,10 @@ final class Review {
 
   /** Returns the changes, with those that would be refused. */
   Changes changes(Preconditions preconditions) {
+    KafkaComparison kafka = KafkaComparison.read(context, difference, deployed, goal);
     Difference compared =
-        withKafka()
+        difference
+            .with(kafka.drift())
             .refusing(preconditions.refusedChanges(difference))
             .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
             .refusing(context.applier().withoutNamespace(difference.objects().keySet()));
@@ -116,62 +110,29 @@ final class Review {
         .filter(changes -> !changes.isEmpty())
         .ifPresent(changes -> steps.add(new Step(Step.Kind.OBJECTS, "for racks", changes)));
     finalization().ifPresent(steps::add);
+    List<Stage> stages = stage.remaining(!steps.isEmpty());
     List<Step> all = stage.withStages(new Changes(steps)).steps();
     return new Changes(
         all,
         new Summary(
             options.map(SpecChanges::lines).orElse(List.of()),
-            restarts(all),
-            risks(all, compared),
-            approval(all)),
+            restarts(stages),
+            deployed
+                .map(
+                    before ->
+                        Stream.concat(
+                                SpecRisks.of(
+                                    before, goal, target.providers().json(), kafka.deltas())
+                                    .stream(),
+                                new StepRisks(difference, all, stages).all().stream())
+                            .toList())
+                .orElse(List.of()),
+            approval(all) + (kafka.hasFailed() ? PARTIAL : ""),
+            kafka.notCompared()),
         // The plan after a migration also has the errors that its phases have made obsolete.
         goal.warnings().stream()
             .filter(problem -> problem.severity() == Severity.WARNING)
             .toList());
-  }
-
-  /** Checks whether the running brokers can be reached as the next stage plans it. */
-  private boolean isReachable() {
-    return difference.of(Step.Kind.SERVICES).isEmpty()
-        && deployed
-            .filter(before -> before.spec().listeners().equals(stage.plan().spec().listeners()))
-            .filter(
-                before ->
-                    before.listeners().stream()
-                        .map(Review::way)
-                        .toList()
-                        .equals(stage.plan().listeners().stream().map(Review::way).toList()))
-            .isPresent();
-  }
-
-  private static List<Object> way(ListenerPlan listener) {
-    return List.of(listener.kafkaName(), listener.port(), listener.security());
-  }
-
-  /** Adds the changes in Kafka: as the brokers report them, or else as the two plans differ. */
-  private Difference withKafka() {
-    Difference drifted = difference.with(context.listeners().drift(difference, isReachable()));
-    ConfigurationDrift drift =
-        SecurityUpdater.of(target, stage.plan(), context.tracker())
-            .map(security -> security.compare(drifted, target, isReachable()))
-            .orElse(drifted)
-            .drift();
-    Map<String, String> topics = new TreeMap<>(drift.topics());
-    // An interrupted deployment has stored its plan, so only the brokers show what is left.
-    PlannedTopicChanges.of(deployed.map(ClusterPlan::topics).orElse(List.of()), goal.topics())
-        .forEach(
-            (topic, planned) ->
-                topics.merge(topic, planned, (live, own) -> own + " (now: " + live + ")"));
-    deployed.ifPresent(
-        before -> PlannedTopicChanges.ofAddedBrokers(before, goal).forEach(topics::putIfAbsent));
-    List<Change> security = new ArrayList<>(drift.security());
-    if (goal.spec().security().isPresent()
-        && security.stream().noneMatch(change -> change.why().contains("other ACLs"))) {
-      security.addAll(AclChanges.of(deployed, goal).changes());
-    }
-    return difference.with(
-        new ConfigurationDrift(
-            drift.addresses(), drift.settings(), topics, drift.credentials(), security));
   }
 
   /** Names the changed options as the reason of each restart. */
@@ -239,49 +200,25 @@ final class Review {
                                 + "; holdBeforeFinalizing() keeps the way back"))));
   }
 
-  private int restarts(List<Step> steps) {
-    if (steps.stream().anyMatch(step -> step.kind() == Step.Kind.REPEAT)) {
-      return goal.nodes().size();
-    }
+  /** Counts the pods that restart in any stage, also those that a later stage removes. */
+  private int restarts(List<Stage> stages) {
     Set<String> pods = new HashSet<>(difference.outdated());
-    for (Change change : new Changes(steps).changes()) {
-      if (change.action() == Action.RESTART && !change.object().startsWith("Pod ")) {
-        pods.addAll(
-            PodNames.nodes(
-                goal,
-                change.object().contains("controllers") ? NodeRole.CONTROLLER : NodeRole.BROKER));
+    for (Stage next : stages) {
+      for (NodeRole role : next.restarts()) {
+        pods.addAll(PodNames.nodes(goal, role));
+        deployed.ifPresent(before -> pods.addAll(PodNames.nodes(before, role)));
       }
     }
+    if (deployed.isPresent() && !goal.listenersChangeLive()) {
+      // A broker that starts before it has its address restarts for it.
+      goal.brokers().stream()
+          .filter(
+              broker ->
+                  broker.listeners().stream()
+                      .anyMatch(listener -> listener.advertised().comesLater()))
+          .forEach(broker -> pods.add(broker.name()));
+    }
     return pods.size();
-  }
-
-  private List<Risk> risks(List<Step> steps, Difference compared) {
-    return deployed
-        .map(
-            before ->
-                Stream.concat(
-                        SpecRisks.of(before, goal, partitions(compared)).stream(),
-                        new StepRisks(difference, steps).all().stream())
-                    .toList())
-        .orElse(List.of());
-  }
-
-  /**
-   * Reads the numbers of partitions of the topics that change, since others may have created or
-   * grown them.
-   */
-  private Map<String, Integer> partitions(Difference compared) {
-    if (compared.drift().topics().isEmpty() || !isReachable() || !difference.brokersAreReady()) {
-      return Map.of();
-    }
-    try (KubernetesAccess access = new KubernetesAccess(target, stage.plan());
-        ClusterAdmin admin = access.admin()) {
-      return new ListenerMetadata(access, context.requests()).differences().isEmpty()
-          ? Map.of()
-          : admin.partitionCounts(compared.drift().topics().keySet());
-    } catch (IllegalStateException | MissingProviderException unknown) {
-      return Map.of();
-    }
   }
 
   /**

@@ -1,29 +1,31 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.image.PatchRecord;
+import dev.slipway.kubernetes.internal.planning.Stage;
+import dev.slipway.kubernetes.internal.planning.Upgrade;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the risks that follow from the steps of a deployment and from the existing objects. */
-record StepRisks(Difference difference, List<Step> steps) {
+record StepRisks(Difference difference, List<Step> steps, List<Stage> stages) {
   private static final int MOST_NAMES = 10;
 
   List<Risk> all() {
     return Stream.of(
+            ofClaims().stream(),
             steps.stream().flatMap(step -> of(step).stream()),
+            stages.stream().flatMap(stage -> stage.risks().stream()),
             ofRestarts().stream(),
             ofPatches(difference).stream())
         .flatMap(risks -> risks)
@@ -31,31 +33,32 @@ record StepRisks(Difference difference, List<Step> steps) {
         .toList();
   }
 
-  private static Optional<Risk> of(Step step) {
-    List<String> objects = step.changes().stream().map(Change::object).toList();
+  private List<Risk> ofClaims() {
     List<String> claims =
-        step.changes().stream()
-            .filter(change -> change.action() == Action.REMOVE)
-            .map(Change::object)
-            .filter(object -> object.startsWith("PersistentVolumeClaim"))
+        difference.leftovers().stream()
+            .filter(PersistentVolumeClaim.class::isInstance)
+            .map(Ownership::named)
             .toList();
-    if (!claims.isEmpty()) {
-      return Optional.of(
-          new Risk(
-              Risk.Kind.DELETES_DATA, "volumes are deleted: " + ShortList.of(claims, MOST_NAMES)));
-    }
-    return Optional.ofNullable(
-            switch (step.kind()) {
-              case FINISH, FINALIZE ->
-                  "the upgrade is finalized, so the former version of Kafka can't run again";
-              case MIGRATE ->
-                  step.subject().equals(MigrationSpec.Phase.FINALIZATION.name())
-                      ? "the migration to KRaft is finalized, so there is no way back to ZooKeeper"
-                      : null;
-              case VOLUMES -> "volumes can't shrink again: " + ShortList.of(objects, MOST_NAMES);
-              default -> null;
-            })
-        .map(text -> new Risk(Risk.Kind.IRREVERSIBLE, text));
+    return claims.isEmpty()
+        ? List.of()
+        : List.of(
+            new Risk(
+                Risk.Kind.DELETES_DATA,
+                "volumes are deleted: " + ShortList.of(claims, MOST_NAMES)));
+  }
+
+  private static List<Risk> of(Step step) {
+    return switch (step.kind()) {
+      case FINALIZE -> List.of(Upgrade.FINALIZED);
+      case VOLUMES ->
+          List.of(
+              new Risk(
+                  Risk.Kind.IRREVERSIBLE,
+                  "volumes can't shrink again: "
+                      + ShortList.of(
+                          step.changes().stream().map(Change::object).toList(), MOST_NAMES)));
+      default -> List.of();
+    };
   }
 
   private List<Risk> ofRestarts() {
@@ -76,10 +79,7 @@ record StepRisks(Difference difference, List<Step> steps) {
     }
     List<String> brokers = PodNames.nodes(difference.rendered().plan(), NodeRole.BROKER);
     boolean restartsInStages =
-        steps.stream()
-            .flatMap(step -> step.changes().stream())
-            .anyMatch(
-                change -> change.action() == Action.RESTART && !change.object().startsWith("Pod "));
+        stages.stream().anyMatch(stage -> stage.restarts().contains(NodeRole.BROKER));
     if (brokers.size() == 1 && (restartsInStages || difference.outdated().containsAll(brokers))) {
       risks.add(new Risk(Risk.Kind.INTERRUPTS_CLIENTS, "the only broker restarts"));
     }

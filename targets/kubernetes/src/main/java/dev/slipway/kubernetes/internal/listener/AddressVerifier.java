@@ -1,10 +1,12 @@
 package dev.slipway.kubernetes.internal.listener;
 
+import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -12,11 +14,14 @@ import dev.slipway.kubernetes.internal.observe.BrokerListeners;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -61,9 +66,73 @@ final class AddressVerifier {
       }
       if (listener.advertised().source() == AddressSource.LOAD_BALANCER
           || replaced(name, now, wanted)
-              .anyMatch(old -> whyNot(broker, planned, old, ANSWER).isEmpty())) {
-        prove(broker, planned, address.get());
+              .anyMatch(old -> whyNot(broker, planned, old, ANSWER, true).isEmpty())) {
+        prove(broker, planned, address.get(), true);
       }
+    }
+  }
+
+  /**
+   * Waits until the planned addresses lead to those brokers that already have their listener, as
+   * long as some broker has yet to give up an address that can be reached from here. A new port and
+   * a new certificate can only be checked after the first restart.
+   *
+   * @param running the present listeners, by broker id
+   * @throws NotReadyException if an address does not lead to its broker in time
+   */
+  void requireBeforeRestart(Map<Integer, BrokerListeners> running) {
+    for (ListenerPlan listener : plan.listeners()) {
+      if (listener.opensOutside() && replacesReachableAddress(listener, running)) {
+        running.forEach(
+            (broker, now) ->
+                planned(broker, listener)
+                    .ifPresent(address -> proveIfOpen(broker, now, listener, address)));
+      }
+    }
+  }
+
+  private Optional<Endpoint> planned(int broker, ListenerPlan listener) {
+    return plan.broker(broker).listener(listener.kafkaName()).advertised().whenKnown();
+  }
+
+  /** Tries the first broker that gets a new address, since each attempt can take seconds. */
+  private boolean replacesReachableAddress(
+      ListenerPlan listener, Map<Integer, BrokerListeners> running) {
+    for (Map.Entry<Integer, BrokerListeners> now : running.entrySet()) {
+      int broker = now.getKey();
+      if (planned(broker, listener)
+          .filter(address -> !advertises(now.getValue(), listener, address))
+          .isPresent()) {
+        BrokerListeners wanted =
+            BrokerListeners.of(plan.broker(broker).config().described()::value).orElseThrow();
+        return replaced(listener.kafkaName(), now.getValue(), wanted)
+            .anyMatch(old -> whyNot(broker, listener, old, ANSWER, false).isEmpty());
+      }
+    }
+    return false;
+  }
+
+  private static boolean advertises(BrokerListeners now, ListenerPlan listener, Endpoint address) {
+    return address.toString().equals(now.advertised().get(listener.kafkaName()));
+  }
+
+  private void proveIfOpen(
+      int broker, BrokerListeners now, ListenerPlan listener, Endpoint address) {
+    boolean hasRestarted = advertises(now, listener, address);
+    boolean isOpen =
+        Objects.equals(now.ports().get(listener.kafkaName()), listener.port())
+            && listener.security().protocol().equals(now.protocols().get(listener.kafkaName()))
+            && listener.allotment().filter(given -> given.needs().hostPort()).isEmpty();
+    if (hasRestarted || isOpen) {
+      boolean admitsAdmin =
+          SaslUsers.admitsAdmin(plan, listener)
+              && SecurityPlan.of(plan).stream()
+                  .allMatch(security -> security.admitsAdmin(listener));
+      prove(
+          broker,
+          listener,
+          address,
+          admitsAdmin && (hasRestarted || !listener.security().encrypts()));
     }
   }
 
@@ -83,7 +152,7 @@ final class AddressVerifier {
    * Connects until the broker responds, with a short timeout at first. If the address doesn't lead
    * anywhere yet, the packets are dropped, and TCP sends them again only after a second.
    */
-  private void prove(int broker, ListenerPlan listener, Endpoint address) {
+  private void prove(int broker, ListenerPlan listener, Endpoint address, boolean identifies) {
     Iterator<Duration> patience =
         Stream.iterate(
                 FIRST_ANSWER, last -> last.compareTo(ANSWER) < 0 ? last.multipliedBy(2) : ANSWER)
@@ -93,7 +162,7 @@ final class AddressVerifier {
             .deadline()
             .poll(
                 Duration.ofMillis(50),
-                () -> whyNot(broker, listener, address, patience.next()),
+                () -> whyNot(broker, listener, address, patience.next(), identifies),
                 Optional::isEmpty);
     if (why.isPresent()) {
       throw new NotReadyException(
@@ -106,17 +175,29 @@ final class AddressVerifier {
               + broker
               + " from here: "
               + why.get()
-              + "; the brokers run, and don't advertise it\n  fix: make it reachable from"
+              + (plan.listenersChangeLive()
+                  ? "; the brokers run, and don't advertise it"
+                  : "; brokers that haven't restarted keep their addresses")
+              + "\n  fix: make it reachable from"
               + " this computer, then deploy again; if it is unreachable on purpose, first deploy"
               + " without the old exposure",
           List.of());
     }
   }
 
+  /**
+   * Returns the reason why an address doesn't lead to a broker.
+   *
+   * @param identifies false if any server that responds counts, since the broker may lack the
+   *     certificate for this host, or may deny the request
+   */
   private Optional<String> whyNot(
-      int broker, ListenerPlan listener, Endpoint address, Duration patience) {
+      int broker, ListenerPlan listener, Endpoint address, Duration patience, boolean identifies) {
     try {
       OptionalInt met = nodes.brokerAt(address, listener, broker, patience);
+      if (!identifies) {
+        return Optional.empty();
+      }
       if (met.isEmpty()) {
         return Optional.of("another server responds");
       }
@@ -125,8 +206,10 @@ final class AddressVerifier {
           : Optional.of("broker " + met.getAsInt() + " responds");
     } catch (UnknownHostException e) {
       return Optional.of("the name doesn't resolve yet");
-    } catch (IOException e) {
+    } catch (SocketException | SocketTimeoutException e) {
       return Optional.of(e.toString());
+    } catch (IOException e) {
+      return Optional.of(e.toString()).filter(reason -> identifies);
     }
   }
 }

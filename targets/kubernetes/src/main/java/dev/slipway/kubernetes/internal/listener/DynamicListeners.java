@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -96,6 +97,13 @@ public final class DynamicListeners {
     changed.forEach(change -> proof.require(change.broker, change.now, change.wanted));
     return carryOut(open, Change::besideOld).stream()
         .anyMatch(change -> !change.now.equals(change.wanted));
+  }
+
+  /** Checks the addresses that running brokers get, or have got, by a restart. */
+  public void requireNewAddresses() {
+    Map<Integer, BrokerListeners> running = new TreeMap<>();
+    changes().forEach(change -> running.put(change.broker, change.now));
+    new AddressVerifier(access, tracker).requireBeforeRestart(running);
   }
 
   /** Checks whether {@link #advertise} and {@link #closeOld} have nothing to change. */

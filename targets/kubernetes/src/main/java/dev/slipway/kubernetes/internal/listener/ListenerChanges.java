@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.listener;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,6 +54,35 @@ public record ListenerChanges(
             .all(Pod.class)
             .filter(pod -> brokers.contains(pod.getMetadata().getName()))
             .anyMatch(PodHealth::isReady);
+  }
+
+  /**
+   * Checks whether brokers have to restart for other external addresses than those in their files.
+   */
+  public boolean restartsForAddresses() {
+    List<String> external =
+        plan.listeners().stream()
+            .filter(ListenerPlan::opensOutside)
+            .map(ListenerPlan::kafkaName)
+            .toList();
+    if (plan.listenersChangeLive() || external.isEmpty()) {
+      return false;
+    }
+    Map<String, BrokerListeners> files = BrokerConfigFiles.listeners(observed.light().toList());
+    for (BrokerPlan broker : plan.brokers()) {
+      BrokerListeners file = files.get(broker.name());
+      Map<String, String> planned =
+          BrokerListeners.of(broker.config().described()::value).orElseThrow().advertised();
+      if (file != null
+          && external.stream()
+              .anyMatch(
+                  name ->
+                      planned.containsKey(name)
+                          && !Objects.equals(planned.get(name), file.advertised().get(name)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private List<Change> awaited() {

@@ -39,6 +39,15 @@ public final class LoadBalancerAwaiter {
         "; the brokers run, and advertise their other addresses");
   }
 
+  /** Waits until these Services have the addresses for which brokers will restart. */
+  public void awaitBeforeRestart(ClusterPlan plan, List<String> services) {
+    await(
+        plan,
+        services,
+        "; brokers run without it",
+        "; no broker has restarted, so they keep their present addresses");
+  }
+
   /** Waits until the load balancers behind DNS names have addresses. */
   public void awaitNamed(ClusterPlan plan) {
     await(plan, pendingNamed(plan), "", "");

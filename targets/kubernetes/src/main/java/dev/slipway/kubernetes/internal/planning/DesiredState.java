@@ -31,17 +31,19 @@ public record DesiredState(RenderedPlan rendered, ClusterSpec goal, List<Stage> 
     return ZooKeeperResizer.isOnlyOfServers(plan().spec(), goal);
   }
 
-  /**
-   * Adds the description of the stages to the changes of this one. A cluster that stays in its only
-   * stage has none.
-   */
+  /** Returns the stages that have work. A cluster that stays in its only stage has none. */
+  public List<Stage> remaining(boolean hasChanges) {
+    return isLast() && !hasChanges ? List.of() : stages;
+  }
+
+  /** Adds the description of the remaining stages to the changes of this one. */
   public Changes withStages(Changes own) {
-    return isLast() && own.isEmpty()
-        ? own
-        : new Changes(
-            Stream.concat(
-                    own.steps().stream(),
-                    stages.stream().flatMap(stage -> stage.description().stream()).distinct())
-                .toList());
+    return new Changes(
+        Stream.concat(
+                own.steps().stream(),
+                remaining(!own.isEmpty()).stream()
+                    .flatMap(stage -> stage.description().stream())
+                    .distinct())
+            .toList());
   }
 }

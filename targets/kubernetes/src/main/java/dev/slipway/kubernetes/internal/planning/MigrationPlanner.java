@@ -26,7 +26,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -79,7 +78,7 @@ public final class MigrationPlanner implements StagedChange {
         .flatMap(
             migration ->
                 remaining(migration, facts, completed.flatMap(MigrationSpec::phaseOf)).stream())
-        .map(stage -> new Stage(any -> stage, MigrationChanges.of(stage), Map.of(), true))
+        .map(MigrationChanges::stage)
         .toList();
   }
 

@@ -4,12 +4,14 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -59,7 +61,9 @@ final class SecurityMigration implements StagedChange {
                             Map.of(
                                 "security",
                                 "stage " + number + " between plaintext and TLS is complete"),
-                            true)),
+                            true,
+                            Set.of(NodeRole.values()),
+                            List.of())),
             Stream.of(Stage.last()))
         .toList();
   }

@@ -1,11 +1,15 @@
 package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,16 +21,20 @@ import java.util.stream.Stream;
  *     are listed once
  * @param completion the messages that report its end, by the phase of the progress
  * @param restartsTimeLimit whether the next stage has the whole time limit again
+ * @param restarts the roles whose nodes all restart because of this stage
+ * @param risks the risks that this stage has for any cluster
  */
 public record Stage(
     UnaryOperator<ClusterSpec> spec,
     List<Step> description,
     Map<String, String> completion,
-    boolean restartsTimeLimit) {
+    boolean restartsTimeLimit,
+    Set<NodeRole> restarts,
+    List<Risk> risks) {
 
   /** The stage that deploys the goal itself. */
   static Stage last() {
-    return new Stage(UnaryOperator.identity(), List.of(), Map.of(), false);
+    return new Stage(UnaryOperator.identity(), List.of(), Map.of(), false, Set.of(), List.of());
   }
 
   /** Returns the stages of changes that run together: each advances by one in each stage. */
@@ -49,6 +57,8 @@ public record Stage(
         goal -> other.spec.apply(spec.apply(goal)),
         Stream.concat(description.stream(), other.description.stream()).toList(),
         both,
-        restartsTimeLimit || other.restartsTimeLimit);
+        restartsTimeLimit || other.restartsTimeLimit,
+        Stream.concat(restarts.stream(), other.restarts.stream()).collect(Collectors.toSet()),
+        Stream.concat(risks.stream(), other.risks.stream()).toList());
   }
 }

@@ -5,19 +5,29 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Divides an upgrade of Kafka with ZooKeeper into two stages. In the first, brokers of both
  * versions run side by side, which requires that all use the older protocol. In the second, they
  * restart with the newer protocol. The specification that was deployed last determines the stage.
  */
-final class Upgrade implements StagedChange {
+public final class Upgrade implements StagedChange {
+  /** The risk of the last step of an upgrade. */
+  public static final Risk FINALIZED =
+      new Risk(
+          Risk.Kind.IRREVERSIBLE,
+          "the upgrade is finalized, so the former version of Kafka can't run again");
+
+  Upgrade() {}
 
   /** Returns the specification of the first stage, or the given one if a single stage is enough. */
   static ClusterSpec firstStage(ClusterSpec wanted, Optional<ClusterSpec> deployed) {
@@ -61,7 +71,9 @@ final class Upgrade implements StagedChange {
                 "every broker runs Kafka "
                     + version
                     + "; they restart once more, to use its protocol"),
-            false),
+            false,
+            Set.of(NodeRole.BROKER),
+            List.of(FINALIZED)),
         Stage.last());
   }
 }

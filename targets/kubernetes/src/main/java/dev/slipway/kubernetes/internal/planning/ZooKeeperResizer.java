@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
@@ -56,7 +57,9 @@ public final class ZooKeeperResizer implements StagedChange {
                             spec -> with(servers, spec),
                             List.of(new Step(Step.Kind.REPEAT, "", List.of(later))),
                             Map.of("servers", "ZooKeeper has " + servers + " servers now"),
-                            false)),
+                            false,
+                            Set.of(NodeRole.ZOOKEEPER, NodeRole.BROKER),
+                            List.of())),
             Stream.of(Stage.last()))
         .toList();
   }

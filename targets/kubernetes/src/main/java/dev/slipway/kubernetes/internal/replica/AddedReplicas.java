@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -9,6 +11,7 @@ import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +65,42 @@ public record AddedReplicas(
         // A replica on a broker that is down would never get in sync.
         .filter(partition -> serving.keySet().containsAll(partition.brokers()))
         .toList();
+  }
+
+  /**
+   * Returns the changes of the numbers of replicas that follow from the planned brokers, once all
+   * of them run. Topics also lose replicas if there are fewer brokers.
+   *
+   * @param hasOneBroker whether the cluster has only one broker so far
+   */
+  public List<Delta> deltas(boolean hasOneBroker) {
+    ReplicaAdmin replicas = admin.replicas();
+    Set<String> withOwnMinimum = replicas.withOwnMinimum();
+    List<PartitionReplicas> present =
+        new TemporaryReplicas(replicas, throttle, tracker).asBefore(replicas.partitions());
+    Map<Integer, String> brokers = new TreeMap<>();
+    plan.brokerIds().forEach(id -> brokers.put(id, ""));
+    Map<String, Integer> before = new TreeMap<>();
+    Map<String, Integer> after = new TreeMap<>();
+    for (PartitionReplicas partition : present) {
+      before.merge(partition.topic(), partition.brokers().size(), Math::min);
+      if (partition.brokers().size() > brokers.size() && !partition.isOfProbes()) {
+        after.put(partition.topic(), brokers.size());
+      }
+    }
+    MissingReplicas.of(
+            plan,
+            (hasOneBroker && brokers.size() > 1)
+                || !throttle.notes().read(AnnotationKey.FROM_ONE_BROKER).isEmpty())
+        .among(present, brokers, withOwnMinimum)
+        .forEach(partition -> after.put(partition.topic(), partition.brokers().size()));
+    List<Delta> deltas = new ArrayList<>();
+    after.forEach(
+        (topic, count) ->
+            deltas.add(
+                Delta.of(
+                    new Subject.Topic(topic), Subject.Topic.REPLICAS, before.get(topic), count)));
+    return deltas;
   }
 
   /** Checks whether no topic lacks replicas or has an outdated minimum. */

@@ -3,15 +3,15 @@ package dev.slipway.kubernetes.internal.review;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,23 +55,36 @@ public final class SpecChanges {
   }
 
   private List<String> lines(Predicate<String> which) {
-    Set<String> lines = new LinkedHashSet<>();
-    paths.stream().filter(which).forEach(path -> lines.add(line(path)));
-    return List.copyOf(lines);
+    return paths.stream().filter(which).map(this::delta).distinct().map(SpecChanges::line).toList();
   }
 
-  private String line(String path) {
+  /** Returns a delta for each of these lines. */
+  public List<Delta> deltas() {
+    return paths.stream().map(this::delta).distinct().toList();
+  }
+
+  private Delta delta(String path) {
     Matcher element = ELEMENT.matcher(path);
-    if (element.lookingAt()
-        && before.containsKey(element.group() + ".name")
-            != after.containsKey(element.group() + ".name")) {
-      return element.group()
-          + (before.containsKey(element.group() + ".name") ? " is left out" : " is added");
+    if (element.lookingAt()) {
+      String name = element.group() + ".name";
+      if (before.containsKey(name) != after.containsKey(name)) {
+        return Delta.of(new Subject.Options(), element.group(), before.get(name), after.get(name));
+      }
+    }
+    return Delta.of(new Subject.Options(), path, before.get(path), after.get(path));
+  }
+
+  private static String line(Delta delta) {
+    String path = delta.path();
+    if (ELEMENT.matcher(path).matches()) {
+      return path + (delta.after().isEmpty() ? " is left out" : " is added");
     }
     Matcher setting = SETTING.matcher(path);
     boolean isSecret =
         path.contains(".pod.environment") || (setting.find() && Secrets.isSecret(setting.group(1)));
-    return path + " " + JsonLeaves.change(before.get(path), after.get(path), isSecret);
+    return path
+        + " "
+        + JsonLeaves.change(delta.before().orElse(null), delta.after().orElse(null), isSecret);
   }
 
   /**

@@ -1,36 +1,27 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
-import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Finds the risks that follow from two plans alone, on any target. */
+/** Finds the risks of a change of the plan, on any target. */
 public final class SpecRisks {
   private static final int MOST_NAMES = 10;
-  private static final Pattern RETENTION =
-      Pattern.compile(
-          "(log\\.)?retention\\.(ms|minutes|hours|bytes)|offsets\\.retention\\.minutes");
-  private static final Pattern POLICY = Pattern.compile("(log\\.)?cleanup\\.policy");
-
   private final ClusterPlan deployed;
   private final ClusterPlan next;
   private final List<Risk> risks = new ArrayList<>();
@@ -40,17 +31,27 @@ public final class SpecRisks {
     this.next = next;
   }
 
+  /** Returns the risks of a change that is only compared with the deployed plan. */
+  public static List<Risk> of(ClusterPlan deployed, ClusterPlan next, SpecJson json) {
+    return of(deployed, next, json, PlannedChanges.of(deployed, next));
+  }
+
   /**
    * Returns the risks of a change.
    *
-   * @param partitions the numbers of partitions that were read from Kafka, by topic
+   * @param inKafka the changes of topics, settings and users
    */
   public static List<Risk> of(
-      ClusterPlan deployed, ClusterPlan next, Map<String, Integer> partitions) {
+      ClusterPlan deployed, ClusterPlan next, SpecJson json, List<Delta> inKafka) {
     SpecRisks all = new SpecRisks(deployed, next);
-    all.topics(partitions);
     all.listeners();
     all.security();
+    all.risks.addAll(
+        DeltaRisks.of(
+            Stream.concat(
+                    inKafka.stream(),
+                    new SpecChanges(deployed.spec(), next.spec(), json).deltas().stream())
+                .toList()));
     return all.risks;
   }
 
@@ -58,58 +59,6 @@ public final class SpecRisks {
     if (!items.isEmpty()) {
       risks.add(new Risk(kind, what + ShortList.of(items, MOST_NAMES)));
     }
-  }
-
-  private void topics(Map<String, Integer> partitions) {
-    Map<String, TopicPlan> before =
-        deployed.topics().stream().collect(Collectors.toMap(TopicPlan::name, topic -> topic));
-    List<String> grown = new ArrayList<>();
-    List<String> shorter =
-        new ArrayList<>(
-            keepLess(deployed.spec().kafka().settings(), next.spec().kafka().settings()));
-    for (TopicPlan topic : next.topics()) {
-      Optional<TopicPlan> former = Optional.ofNullable(before.get(topic.name()));
-      Optional<Integer> count =
-          Optional.ofNullable(partitions.get(topic.name()))
-              .or(() -> former.map(TopicPlan::partitions));
-      count
-          .filter(present -> present < topic.partitions())
-          .ifPresent(
-              present ->
-                  grown.add(
-                      topic.name()
-                          + " "
-                          + JsonLeaves.change(
-                              present.toString(), Integer.toString(topic.partitions()), false)));
-      if (count.isPresent()) {
-        keepLess(former.map(TopicPlan::settings).orElse(Map.of()), topic.settings())
-            .forEach(change -> shorter.add(topic.name() + " " + change));
-      }
-    }
-    add(
-        Risk.Kind.IRREVERSIBLE,
-        "partitions can't be removed again, and keys go to other ones: ",
-        grown);
-    add(Risk.Kind.DELETES_DATA, "Kafka may delete records that it keeps now: ", shorter);
-  }
-
-  /** Returns the settings of retention that change, unless they certainly keep more. */
-  private static List<String> keepLess(Map<String, String> before, Map<String, String> after) {
-    return JsonLeaves.differing(before, after).stream()
-        .filter(
-            key ->
-                POLICY.matcher(key).matches()
-                    || (RETENTION.matcher(key).matches()
-                        && amount(after.get(key), 0) < amount(before.get(key), Long.MAX_VALUE)))
-        .map(key -> key + " " + JsonLeaves.change(before.get(key), after.get(key), false))
-        .toList();
-  }
-
-  private static long amount(@Nullable String value, long unknown) {
-    if (value == null || !value.strip().matches("-?\\d{1,18}")) {
-      return unknown;
-    }
-    return value.strip().startsWith("-") ? Long.MAX_VALUE : Long.parseLong(value.strip());
   }
 
   private void listeners() {
@@ -135,6 +84,8 @@ public final class SpecRisks {
               }
               if (isOpen(listener) && !isOpen(former)) {
                 weaker.add(name + " loses authentication");
+              } else if (isOpen(listener) && listener.opensOutside() && !former.opensOutside()) {
+                weaker.add(name + " is opened to the outside without authentication");
               }
               if (former.security().encrypts() && !listener.security().encrypts()) {
                 weaker.add(name + " loses encryption");
@@ -190,45 +141,21 @@ public final class SpecRisks {
             .filter(client -> !next.spec().clients().contains(client))
             .map(Object::toString)
             .toList());
-    if (deployed.spec().security().isEmpty()) {
-      return;
+    if (deployed.spec().networkPolicies().isPresent()
+        != next.spec().networkPolicies().isPresent()) {
+      risks.add(
+          next.spec().networkPolicies().isPresent()
+              ? new Risk(
+                  Risk.Kind.INTERRUPTS_CLIENTS, "NetworkPolicies deny clients that aren't allowed")
+              : new Risk(
+                  Risk.Kind.WEAKENS_SECURITY,
+                  "networkPolicies(...) is left out: every pod can connect"));
     }
-    if (next.spec().security().isEmpty()) {
+    if (deployed.spec().security().isPresent() && next.spec().security().isEmpty()) {
       risks.add(
           new Risk(
               Risk.Kind.WEAKENS_SECURITY,
               "secured(...) is left out: TLS, authentication and all permissions are removed"));
-      return;
     }
-    AclChanges acls = AclChanges.of(Optional.of(deployed), next);
-    add(
-        Risk.Kind.WEAKENS_SECURITY,
-        "wide permissions are given: ",
-        texts(
-            acls.added(),
-            acl ->
-                !acl.isDenied()
-                    && (acl.name().equals("*")
-                        || acl.user().equals("*")
-                        || acl.resource().equals("CLUSTER"))));
-    add(
-        Risk.Kind.WEAKENS_SECURITY,
-        "denials are removed: ",
-        texts(acls.removed(), AclPlan::isDenied));
-    add(
-        Risk.Kind.INTERRUPTS_CLIENTS,
-        "permissions are removed: ",
-        texts(acls.removed(), acl -> !acl.isDenied()));
-    add(
-        Risk.Kind.INTERRUPTS_CLIENTS,
-        "denials are added: ",
-        texts(acls.added(), AclPlan::isDenied));
-  }
-
-  private static List<String> texts(List<AclPlan> acls, Predicate<AclPlan> which) {
-    return acls.stream()
-        .filter(which)
-        .map(acl -> acl.user() + " (" + AclChanges.text(acl) + ")")
-        .toList();
   }
 }

@@ -76,9 +76,9 @@ public final class DynamicBrokerConfigs {
     notes.write(AnnotationKey.REMOVED_SETTINGS, Set.of());
   }
 
-  /** Returns the values of brokers that differ from their files, by the setting's name. */
+  /** Returns the values of running brokers that differ from these files, by the setting's name. */
   public Map<String, String> others(Map<String, String> files) {
-    Map<Integer, Map<String, SettingInForce>> inForce = inForce(files);
+    Map<Integer, Map<String, SettingInForce>> inForce = admin.settings(files.keySet(), running());
     Map<String, String> others = new TreeMap<>();
     differing(files, inForce)
         .forEach(
@@ -94,6 +94,24 @@ public final class DynamicBrokerConfigs {
                                     .map(SettingInForce::value)
                                     .orElse("nothing"))));
     return others;
+  }
+
+  /** Returns the values of running brokers that {@link #deleteLeftOut} would delete. */
+  public Map<String, String> leftOut(Collection<String> names, DeploymentAnnotations notes) {
+    Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.REMOVED_SETTINGS));
+    leftOut.removeAll(names);
+    Map<String, String> values = new TreeMap<>();
+    if (!leftOut.isEmpty()) {
+      admin
+          .settings(leftOut, running())
+          .values()
+          .forEach(broker -> broker.forEach((name, setting) -> values.put(name, setting.value())));
+    }
+    return values;
+  }
+
+  private List<Integer> running() {
+    return plan.brokerIds().stream().filter(admin.replicas().racks()::containsKey).toList();
   }
 
   private Map<Integer, Map<String, SettingInForce>> inForce(Map<String, String> files) {

@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.render.DynamicSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,10 @@ import java.util.TreeSet;
  *
  * @param before the settings in the existing files; empty if there are no brokers yet
  * @param after the settings in the new files
+ * @param leftOver the dynamic values of an interrupted deployment that are deleted
  */
-public record SettingChanges(Map<String, String> before, Map<String, String> after) {
+public record SettingChanges(
+    Map<String, String> before, Map<String, String> after, Map<String, String> leftOver) {
   /**
    * Compares the configuration files among the existing objects with those among the wanted ones.
    */
@@ -30,7 +33,13 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
       ClusterPlan plan,
       Collection<? extends HasMetadata> there,
       Collection<? extends HasMetadata> wanted) {
-    return new SettingChanges(configured(plan, there), configured(plan, wanted));
+    // There are no files as long as a NodePort isn't assigned.
+    return new SettingChanges(
+        configured(plan, there),
+        plan.complete()
+            ? configured(plan, wanted)
+            : DynamicSettings.of(plan).among(plan.brokers().get(0).config().values()),
+        Map.of());
   }
 
   /**
@@ -57,7 +66,9 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
   public SettingChanges withDrift(Map<String, String> others) {
     Map<String, String> inForce = new TreeMap<>(before);
     inForce.putAll(others);
-    return new SettingChanges(inForce, after);
+    Map<String, String> deleted = new TreeMap<>(others);
+    deleted.keySet().removeAll(after.keySet());
+    return new SettingChanges(inForce, after, deleted);
   }
 
   /**
@@ -80,19 +91,27 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
   public List<Change> all() {
     Map<String, String> changes = new TreeMap<>(after);
     changes.entrySet().removeAll(before.entrySet());
-    return before.isEmpty()
-        ? List.of()
-        : changes.entrySet().stream()
-            .map(
-                setting ->
-                    new Change(
-                        Action.PATCH,
-                        "all brokers",
-                        "set "
-                            + setting
-                            + (before.containsKey(setting.getKey())
-                                ? " (before: " + before.get(setting.getKey()) + ")"
-                                : "")))
-            .toList();
+    List<Change> all = new ArrayList<>();
+    if (!before.isEmpty()) {
+      changes.forEach(
+          (name, value) ->
+              all.add(
+                  new Change(
+                      Action.PATCH,
+                      "all brokers",
+                      "set "
+                          + name
+                          + "="
+                          + value
+                          + (before.containsKey(name)
+                              ? " (before: " + before.get(name) + ")"
+                              : ""))));
+    }
+    leftOver.forEach(
+        (name, value) ->
+            all.add(
+                new Change(
+                    Action.PATCH, "all brokers", "delete " + name + " (before: " + value + ")")));
+    return all;
   }
 }

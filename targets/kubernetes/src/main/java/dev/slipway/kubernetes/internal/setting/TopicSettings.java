@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
@@ -11,6 +13,10 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -29,16 +35,48 @@ public final class TopicSettings {
    */
   public static void recordRemovedSettings(
       ClusterSpec deployed, ClusterPlan plan, DeploymentAnnotations notes) {
+    record(leftOut(deployed, plan), notes);
+  }
+
+  private static Set<String> leftOut(ClusterSpec deployed, ClusterPlan plan) {
+    Set<String> planned = plan.topics().stream().map(TopicPlan::name).collect(toSet());
     Set<String> leftOut =
         deployed.kafka().topics().stream()
-            .filter(had -> plan.topics().stream().anyMatch(is -> is.name().equals(had.name())))
+            .filter(had -> planned.contains(had.name()))
             .flatMap(had -> had.settings().keySet().stream().map(key -> had.name() + "/" + key))
             .collect(Collectors.toCollection(TreeSet::new));
     leftOut.removeAll(configured(plan));
-    if (!leftOut.isEmpty()) {
-      leftOut.addAll(notes.read(AnnotationKey.TOPIC_SETTINGS));
-      notes.write(AnnotationKey.TOPIC_SETTINGS, leftOut);
+    return leftOut;
+  }
+
+  /** Records settings as {@code topic/setting}. They are deleted unless the next plan has them. */
+  static void record(Set<String> settings, DeploymentAnnotations notes) {
+    if (!settings.isEmpty()) {
+      Set<String> all = new TreeSet<>(notes.read(AnnotationKey.TOPIC_SETTINGS));
+      all.addAll(settings);
+      notes.write(AnnotationKey.TOPIC_SETTINGS, all);
     }
+  }
+
+  /** Compares the running topics with a plan, including the settings that are to be deleted. */
+  public static List<Delta> deltas(
+      ClusterSpec deployed, ClusterPlan plan, ClusterAdmin admin, DeploymentAnnotations notes) {
+    Set<String> leftOut = leftOut(deployed, plan);
+    leftOut.addAll(notes.read(AnnotationKey.TOPIC_SETTINGS));
+    Map<String, Set<String>> removed = byTopic(leftOut);
+    Map<String, Set<String>> read = new HashMap<>();
+    for (TopicPlan topic : plan.topics()) {
+      Set<String> names = new HashSet<>(topic.settings().keySet());
+      names.addAll(removed.getOrDefault(topic.name(), Set.of()));
+      read.put(topic.name(), names);
+    }
+    return TopicState.deltas(plan.topics(), admin.topics(read), removed);
+  }
+
+  private static Map<String, Set<String>> byTopic(Set<String> settings) {
+    return settings.stream()
+        .map(words -> words.split("/", 2))
+        .collect(groupingBy(words -> words[0], mapping(words -> words[1], toSet())));
   }
 
   private static Set<String> configured(ClusterPlan plan) {
@@ -59,11 +97,10 @@ public final class TopicSettings {
       return;
     }
     leftOut.removeAll(configured(plan));
-    admin.forgetTopicSettings(
-        leftOut.stream()
-            .map(words -> words.split("/", 2))
-            .collect(groupingBy(words -> words[0], mapping(words -> words[1], toSet()))),
-        limit);
+    Map<String, Set<String>> removed = new HashMap<>(byTopic(leftOut));
+    // A topic that is left out stays as it is.
+    removed.keySet().retainAll(plan.topics().stream().map(TopicPlan::name).collect(toSet()));
+    admin.forgetTopicSettings(removed, limit);
     notes.write(AnnotationKey.TOPIC_SETTINGS, Set.of());
   }
 }

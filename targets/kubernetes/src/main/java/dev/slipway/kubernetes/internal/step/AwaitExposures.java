@@ -15,9 +15,12 @@ final class AwaitExposures implements DeploymentStep {
 
   @Override
   public boolean hasWork(ClusterInspection cluster) {
-    DeployContext context = cluster.context();
-    return !routes(context, cluster.difference()).areAccepted()
-        || !loadBalancers(context).pendingNamed(cluster.plan()).isEmpty();
+    return isPending(cluster.context(), cluster.difference());
+  }
+
+  static boolean isPending(DeployContext context, Difference difference) {
+    return !routes(context, difference).areAccepted()
+        || !loadBalancers(context).pendingNamed(difference.rendered().plan()).isEmpty();
   }
 
   @Override

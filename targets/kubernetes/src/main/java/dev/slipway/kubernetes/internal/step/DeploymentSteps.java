@@ -18,6 +18,7 @@ public final class DeploymentSteps {
   static final List<DeploymentStep> ALL =
       List.of(
           new CreateNamespaces(),
+          new UpdateRunningBrokers(),
           new PrepareMesh(),
           new DrainBrokers(),
           new AllowMixedMesh(),

@@ -5,10 +5,8 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.DynamicListeners;
 import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
@@ -23,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -46,6 +43,19 @@ public final class ListenerUpdater {
   /** Waits until every load balancer has an address. */
   public void awaitAddresses(ClusterPlan plan) {
     requests.run(() -> new LoadBalancerAwaiter(target.client(), tracker).await(plan));
+  }
+
+  /**
+   * Checks the addresses that brokers get by a restart.
+   *
+   * @throws NotReadyException if one doesn't lead to its broker in time
+   */
+  void requireNewAddresses(KubernetesAccess access) {
+    try {
+      listeners(access, DynamicListeners::requireNewAddresses);
+    } catch (IllegalStateException e) {
+      tracker.report("advertise", "new addresses can't be checked: " + e.getMessage());
+    }
   }
 
   /**
@@ -124,47 +134,16 @@ public final class ListenerUpdater {
   }
 
   /**
-   * Reads the differences between the running Kafka and its files and plan. Values that can't be
-   * read are left out, because a broker doesn't serve, or because the account may not forward its
-   * ports.
-   *
-   * @param isReachable whether the running brokers have the planned listeners
+   * Returns the advertised addresses that differ from the plan, by broker id; none unless all
+   * brokers respond.
    */
-  public ConfigurationDrift drift(Difference difference, boolean isReachable) {
-    if (!difference.brokersAreReady() || !isReachable) {
-      return ConfigurationDrift.NONE;
+  public Map<Integer, String> addressDrift(Difference difference) {
+    if (!difference.brokersAreReady()) {
+      return Map.of();
     }
     try (KubernetesAccess access = new KubernetesAccess(target, difference.rendered().plan())) {
-      return new ListenerMetadata(access, requests)
-          .differences()
-          .map(addresses -> drift(addresses, difference, access))
-          .orElseGet(
-              () -> {
-                tracker.report(
-                    "diff", "the running Kafka is not compared: a broker does not respond");
-                return ConfigurationDrift.NONE;
-              });
+      return new ListenerMetadata(access, requests).differences().orElse(Map.of());
     }
-  }
-
-  private ConfigurationDrift drift(
-      Map<Integer, String> addresses, Difference difference, KubernetesAccess access) {
-    ClusterPlan plan = access.plan();
-    Map<String, String> settings = new TreeMap<>();
-    Map<String, String> topics = new TreeMap<>();
-    try {
-      requested(
-          access,
-          admin -> {
-            settings.putAll(
-                new DynamicBrokerConfigs(plan, admin, tracker)
-                    .others(difference.settings().after()));
-            topics.putAll(admin.topicDifferences(plan.topics()));
-          });
-    } catch (IllegalStateException | MissingProviderException unknown) {
-      tracker.report("diff", "settings and topics are not compared: " + unknown.getMessage());
-    }
-    return new ConfigurationDrift(addresses, settings, topics);
   }
 
   /**

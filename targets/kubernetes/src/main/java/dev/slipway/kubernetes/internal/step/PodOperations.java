@@ -66,6 +66,7 @@ public record PodOperations(
                 rollout.access(),
                 ControllerRemoval.of(rollout.difference()),
                 ReplicationThrottle.of(context.target(), plan),
+                context.listeners(),
                 context.requests(),
                 context.tracker(),
                 rollout::requireLease)));

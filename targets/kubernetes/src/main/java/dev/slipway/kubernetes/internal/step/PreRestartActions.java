@@ -4,6 +4,7 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -28,6 +29,7 @@ import java.util.List;
  *   <li>Every controller becomes a member of the quorum, so that the others have the metadata, too.
  *   <li>Topics get enough replicas to accept records while one broker is down.
  *   <li>Partitions that only one broker has are copied to another one if brokers have no volumes.
+ *   <li>New addresses of the brokers must work before the next one gives up its old address.
  *   <li>The dynamic listeners of a broker are deleted if it has to start with those in its new
  *       file. Otherwise, it could advertise an address that another broker has meanwhile, and Kafka
  *       refuses to start that one.
@@ -39,6 +41,7 @@ public record PreRestartActions(
     KubernetesAccess access,
     ControllerRemoval controllers,
     ReplicationThrottle throttle,
+    ListenerUpdater listeners,
     RequestExecutor requests,
     ProgressTracker tracker,
     Runnable leaseCheck)
@@ -65,6 +68,11 @@ public record PreRestartActions(
   @Override
   public void beforeRestart(NodePlan node) {
     ClusterPlan plan = access.plan();
+    if (node instanceof BrokerPlan
+        && !plan.listenersChangeLive()
+        && plan.listeners().stream().anyMatch(ListenerPlan::opensOutside)) {
+      listeners.requireNewAddresses(access);
+    }
     if (node instanceof BrokerPlan
         && !plan.usesKraft(NodeRole.BROKER)
         && !plan.listenersChangeLive()) {

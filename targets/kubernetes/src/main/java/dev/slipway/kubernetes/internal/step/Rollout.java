@@ -1,12 +1,16 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.DeployedPlan;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.PodNames;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +85,39 @@ public final class Rollout implements AutoCloseable {
       pods = watched;
     }
     return watched;
+  }
+
+  /** Checks whether a node of the deployed cluster wasn't ready when the difference was read. */
+  boolean isDegraded() {
+    return deployed()
+        .filter(running -> !PodNames.nodes(running).stream().allMatch(difference::isReady))
+        .isPresent();
+  }
+
+  private Optional<ClusterPlan> deployed() {
+    return DeployedPlan.of(
+        plan().name(),
+        difference.observed(),
+        context.target().providers(),
+        new FactsReader(context.target())::readDeployed);
+  }
+
+  /** Returns the deployed plan, if a broker and the majority of the quorum are ready. */
+  Optional<ClusterPlan> serving() {
+    // A rollback of a takeover would keep what is changed in the brokers of the other tool.
+    return deployed()
+        .filter(running -> !context.target().options().transition().takesOver())
+        .filter(
+            running ->
+                running.workloads().stream()
+                    .allMatch(
+                        nodes ->
+                            nodes.nodes().stream()
+                                    .filter(node -> difference.isReady(node.name()))
+                                    .count()
+                                >= (nodes.roles().stream().allMatch(NodeRole.BROKER::equals)
+                                    ? 1
+                                    : nodes.replicas() / 2 + 1)));
   }
 
   /** Begins a step, if the Lease is still held. */

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.credential.CertificateExpiry;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.user.SharedPermissions;
@@ -21,8 +22,6 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
-import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
-import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
@@ -39,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -86,28 +84,6 @@ public final class SecurityUpdater {
     return target.providers().monitoring().certificateMetrics(first.owner(), first.due());
   }
 
-  /**
-   * Returns the difference with the changes of credentials, and with those of brokers if they are
-   * ready.
-   *
-   * @param isReachable whether the running brokers have the planned listeners
-   */
-  public Difference compare(Difference difference, TargetContext target, boolean isReachable) {
-    List<Change> ofBrokers = List.of();
-    if (difference.brokersAreReady() && isReachable) {
-      try (KubernetesAccess access = new KubernetesAccess(target, plan.cluster());
-          ClusterAdmin admin = access.admin()) {
-        ofBrokers = brokerChanges(access, admin);
-      } catch (IllegalStateException e) {
-        tracker.report("diff", "users and certificates are not compared: " + e.getMessage());
-      }
-    }
-    ConfigurationDrift drift = difference.drift();
-    return difference.with(
-        new ConfigurationDrift(
-            drift.addresses(), drift.settings(), drift.topics(), credentialChanges(), ofBrokers));
-  }
-
   public List<Change> credentialChanges() {
     List<Change> pending = sources.pendingCertificates();
     return pending.isEmpty()
@@ -115,17 +91,28 @@ public final class SecurityUpdater {
         : pending;
   }
 
-  public List<Change> brokerChanges(KubernetesAccess access, ClusterAdmin admin) {
+  /**
+   * Returns the listeners of running brokers that present other certificates than the stored ones.
+   */
+  public List<Change> certificateChanges(KubernetesAccess access, ClusterAdmin admin) {
     Credentials stored = store.read();
     List<Change> changes = new ArrayList<>();
-    BiConsumer<String, String> add =
-        (object, reason) -> changes.add(new Change(Action.PATCH, object, reason));
     if (plan.tlsListeners().stream()
         .allMatch(listener -> stored.find(SecurityPlan.keyStore(listener)).isPresent())) {
-      new CertificateReloader(plan, access, admin).differences(stored).forEach(add);
+      new CertificateReloader(plan, access, admin)
+          .differences(stored)
+          .forEach((listener, reason) -> changes.add(new Change(Action.PATCH, listener, reason)));
     }
-    admin.userDifferences(users(stored, access)).forEach(add);
     return changes;
+  }
+
+  /**
+   * Returns the changes of ACLs, passwords and quotas.
+   *
+   * @param logsIn whether the brokers have the planned listeners, so that passwords can be checked
+   */
+  public List<Delta> userChanges(KubernetesAccess access, ClusterAdmin admin, boolean logsIn) {
+    return admin.userChanges(users(store.read(), access), logsIn);
   }
 
   /**
@@ -177,14 +164,14 @@ public final class SecurityUpdater {
   }
 
   /**
-   * Sets the ACLs through the brokers that run. A failure is only reported, since the deployment
-   * may repair them.
+   * Sets the ACLs, passwords and quotas through the brokers that run. A failure is only reported,
+   * since the deployment may repair them.
    */
   void updatePermissions(KubernetesAccess access) {
     recordPrincipals();
     try (ClusterAdmin admin = access.admin()) {
       admin.ensurePermissions(users(store.read(), access));
-      tracker.report("security", "the permissions are set, although not all brokers are ready");
+      tracker.report("security", "the permissions are set through the brokers that run");
     } catch (IllegalStateException e) {
       tracker.report("security", "the permissions can't be set yet: " + e.getMessage());
     }

@@ -28,7 +28,9 @@ final class UpdateSecurity implements DeploymentStep {
             .filter(
                 security ->
                     !cluster.brokersMatch(
-                        admin -> security.brokerChanges(cluster.access(), admin).isEmpty()))
+                        admin ->
+                            security.certificateChanges(cluster.access(), admin).isEmpty()
+                                && security.userChanges(cluster.access(), admin, true).isEmpty()))
             .isPresent();
   }
 

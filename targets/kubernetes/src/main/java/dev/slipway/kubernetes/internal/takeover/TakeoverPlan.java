@@ -24,7 +24,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -135,7 +134,7 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
     options.removeIf(line -> foreign.version().equals(spec.kafka().version()));
     options.addAll(new SpecChanges(foreign.spec(), spec, json).lines());
     return new Changes(
-        steps, new Summary(options, plan().nodes().size(), risks(), ""), plan().warnings());
+        steps, new Summary(options, plan().nodes().size(), risks(json), ""), plan().warnings());
   }
 
   private Step objects(Step.Kind kind, Predicate<HasMetadata> which) {
@@ -158,7 +157,7 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
             .toList());
   }
 
-  private List<Risk> risks() {
+  private List<Risk> risks(SpecJson json) {
     List<Risk> risks = new ArrayList<>();
     List<String> single =
         foreign.spec().kafka().topics().stream()
@@ -181,7 +180,7 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
               Risk.Kind.INTERRUPTS_CLIENTS,
               "the offsets of groups have one replica, so consumers wait while its broker restarts"));
     }
-    risks.addAll(SpecRisks.of(Planner.adopt(foreign.spec(), foreign.facts()), plan(), Map.of()));
+    risks.addAll(SpecRisks.of(Planner.adopt(foreign.spec(), foreign.facts()), plan(), json));
     return risks;
   }
 }

@@ -7,14 +7,19 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
+import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DynamicBrokerConfigsTest {
@@ -58,6 +63,12 @@ class DynamicBrokerConfigsTest {
   }
 
   @Test
+  void readsValuesWhileBrokerIsDown() {
+    assertThat(dynamicConfigs(new FakeBrokers(8, 16)).others(Map.of(THREADS, "8")))
+        .containsExactly(Map.entry(THREADS, "16"));
+  }
+
+  @Test
   void keepsSettingsThatKafkaRefusesToDelete() {
     FakeBrokers brokers = new FakeBrokers(8, 8, 8);
     brokers.dynamicSettings.put(RETENTION, "3600000");
@@ -96,6 +107,18 @@ class DynamicBrokerConfigsTest {
           (name, value) ->
               value.ifPresentOrElse(
                   text -> dynamicSettings.put(name, text), () -> dynamicSettings.remove(name)));
+    }
+
+    /** Returns requests that only know which brokers are registered. */
+    @Override
+    public ReplicaAdmin replicas() {
+      Map<Integer, String> racks =
+          IntStream.range(0, threads.size()).boxed().collect(Collectors.toMap(id -> id, id -> ""));
+      return (ReplicaAdmin)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {ReplicaAdmin.class},
+              (proxy, method, arguments) -> racks);
     }
 
     private boolean accepts(int broker, String wanted) {

@@ -1,0 +1,40 @@
+package dev.slipway.core.internal.change;
+
+import dev.slipway.core.plan.AclPlan;
+
+/** The part of a cluster that a {@link Delta} changes. */
+public sealed interface Subject {
+  /** Returns the name of the topic, the principal or the entity; empty for other subjects. */
+  default String name() {
+    return "";
+  }
+
+  /** The specification. The path of a delta is that of an option in its JSON. */
+  record Options() implements Subject {}
+
+  /** The settings of the nodes. The path of a delta is the name of a setting. */
+  record Settings() implements Subject {}
+
+  /** A topic. The path of a delta is the name of a setting, or one of the constants. */
+  record Topic(String name) implements Subject {
+    /** The path of a topic that is created. */
+    public static final String WHOLE = "";
+
+    public static final String PARTITIONS = "partitions";
+    public static final String REPLICAS = "replicas";
+  }
+
+  /** An ACL, which is created or deleted. */
+  record Acl(AclPlan acl) implements Subject {
+    @Override
+    public String name() {
+      return "User:" + acl.user();
+    }
+  }
+
+  /** The password of a principal. The values of a delta are masked. */
+  record Password(String name) implements Subject {}
+
+  /** The quotas of a principal or of another entity. The path of a delta is the name of a quota. */
+  record Quotas(String name) implements Subject {}
+}

@@ -1,0 +1,236 @@
+package dev.slipway.kubernetes.internal.engine;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.plan.BrokerPlan;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.MissingProviderException;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
+import dev.slipway.kubernetes.internal.replica.AddedReplicas;
+import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
+import dev.slipway.kubernetes.internal.review.DeltaTexts;
+import dev.slipway.kubernetes.internal.review.PlannedChanges;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.TopicSettings;
+import dev.slipway.kubernetes.internal.step.DeployContext;
+import dev.slipway.kubernetes.internal.step.SecurityUpdater;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares the running Kafka with the plan of a deployment, through the brokers that are ready and
+ * with the listeners that they have. What can't be read is taken from the deployed plan, and named.
+ */
+final class KafkaComparison {
+  private static final String ALL = "topics, settings and users";
+  private static final int MOST_NAMES = 5;
+
+  private final DeployContext context;
+  private final Difference difference;
+  private final Optional<ClusterPlan> deployed;
+  private final ClusterPlan goal;
+  private final List<String> notCompared = new ArrayList<>();
+  private final Map<String, String> settings = new TreeMap<>();
+  private final List<Change> certificates = new ArrayList<>();
+  private Map<Integer, String> addresses = Map.of();
+  private List<Delta> topics;
+  private List<Delta> users;
+  private boolean hasFailed;
+
+  private KafkaComparison(
+      DeployContext context,
+      Difference difference,
+      Optional<ClusterPlan> deployed,
+      ClusterPlan goal) {
+    this.context = context;
+    this.difference = difference;
+    this.deployed = deployed;
+    this.goal = goal;
+    this.topics =
+        PlannedChanges.topics(deployed.map(ClusterPlan::topics).orElse(List.of()), goal.topics());
+    this.users = PlannedChanges.acls(deployed, goal);
+  }
+
+  /**
+   * Reads the running Kafka. Nothing is changed.
+   *
+   * @param goal the plan after all stages
+   */
+  static KafkaComparison read(
+      DeployContext context,
+      Difference difference,
+      Optional<ClusterPlan> deployed,
+      ClusterPlan goal) {
+    KafkaComparison comparison = new KafkaComparison(context, difference, deployed, goal);
+    deployed.ifPresent(comparison::read);
+    return comparison;
+  }
+
+  /** Returns the changes of topics, settings and users. */
+  List<Delta> deltas() {
+    List<Delta> ofSettings =
+        deployed.map(before -> PlannedChanges.settings(before, goal, settings)).orElse(List.of());
+    return Stream.of(topics, ofSettings, users).flatMap(List::stream).toList();
+  }
+
+  /** Checks whether a part is missing that another attempt may be able to read. */
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  List<String> notCompared() {
+    return notCompared;
+  }
+
+  /** Returns the changes as the steps print them. */
+  ConfigurationDrift drift() {
+    Map<String, String> ofTopics = DeltaTexts.ofTopics(topics);
+    deployed.ifPresent(
+        before -> PlannedChanges.ofAddedBrokers(before, goal).forEach(ofTopics::putIfAbsent));
+    return new ConfigurationDrift(
+        addresses,
+        settings,
+        ofTopics,
+        security().map(SecurityUpdater::credentialChanges).orElse(List.of()),
+        Stream.concat(certificates.stream(), DeltaTexts.ofUsers(users).stream()).toList());
+  }
+
+  private ClusterPlan plan() {
+    return difference.rendered().plan();
+  }
+
+  private Optional<SecurityUpdater> security() {
+    return SecurityUpdater.of(context.target(), plan(), context.tracker());
+  }
+
+  private void read(ClusterPlan running) {
+    Map<Boolean, List<BrokerPlan>> isReady =
+        running.brokers().stream()
+            .collect(Collectors.partitioningBy(broker -> difference.isReady(broker.name())));
+    List<BrokerPlan> ready = isReady.getOrDefault(true, List.of());
+    if (ready.isEmpty()) {
+      fail(ALL + ", since no broker is ready");
+      return;
+    }
+    try (KubernetesAccess access = new KubernetesAccess(context.target(), running);
+        KubernetesAccess planned = new KubernetesAccess(context.target(), plan())) {
+      // An admin client would retry for half a minute.
+      if (ready.stream()
+          .limit(2)
+          .allMatch(
+              broker ->
+                  access.advertised(running.interBrokerListener().port(), broker.id()).isEmpty())) {
+        fail(
+            ALL + ", since the brokers don't respond, or this account may not forward their ports");
+        return;
+      }
+      attempt(ALL, () -> readThrough(access, planned));
+      List<String> unready =
+          isReady.getOrDefault(false, List.of()).stream().map(BrokerPlan::name).toList();
+      if (!unready.isEmpty()) {
+        notCompared.add(
+            "advertised addresses and certificates, since brokers aren't ready: "
+                + ShortList.of(unready, MOST_NAMES));
+      }
+    }
+  }
+
+  private void readThrough(KubernetesAccess access, KubernetesAccess planned) {
+    ClusterPlan running = access.plan();
+    boolean keepsListeners = keepsListeners(running);
+    try (ClusterAdmin admin = access.admin()) {
+      attempt("topics", () -> readTopics(running, admin));
+      attempt("settings", () -> readSettings(running, admin));
+      if (PlannedChanges.isSecured(running) && PlannedChanges.isSecured(plan())) {
+        attempt(
+            "users",
+            () -> users = security().orElseThrow().userChanges(planned, admin, keepsListeners));
+        if (!keepsListeners) {
+          notCompared.add("passwords, since the listeners change");
+        }
+      }
+      if (keepsListeners
+          && difference.of(Step.Kind.SERVICES).isEmpty()
+          && difference.brokersAreReady()) {
+        attempt(
+            "certificates",
+            () ->
+                security()
+                    .ifPresent(
+                        security ->
+                            certificates.addAll(security.certificateChanges(planned, admin))));
+        attempt(
+            "advertised addresses",
+            () ->
+                addresses =
+                    new ListenerMetadata(planned, context.requests())
+                        .differences()
+                        .orElseThrow(() -> new IllegalStateException("a broker doesn't respond")));
+      }
+    }
+  }
+
+  private void readSettings(ClusterPlan running, ClusterAdmin admin) {
+    DynamicBrokerConfigs configs = new DynamicBrokerConfigs(running, admin, context.tracker());
+    Map<String, String> files = difference.settings().after();
+    settings.putAll(configs.others(files));
+    settings.putAll(
+        configs.leftOut(files.keySet(), new DeploymentAnnotations(context.client(), running)));
+  }
+
+  private void readTopics(ClusterPlan running, ClusterAdmin admin) {
+    ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), running);
+    List<Delta> read =
+        new ArrayList<>(TopicSettings.deltas(running.spec(), goal, admin, throttle.notes()));
+    Set<String> listed =
+        read.stream()
+            .filter(delta -> delta.path().equals(Subject.Topic.REPLICAS))
+            .map(delta -> delta.subject().name())
+            .collect(Collectors.toSet());
+    new AddedReplicas(goal, admin, throttle, context.tracker())
+        .deltas(running.brokers().size() == 1).stream()
+            .filter(delta -> !listed.contains(delta.subject().name()))
+            .forEach(read::add);
+    topics = read;
+  }
+
+  private void attempt(String part, Runnable read) {
+    try {
+      context.requests().run(read);
+    } catch (IllegalStateException | MissingProviderException e) {
+      fail(part + ": " + e.getMessage());
+    }
+  }
+
+  private void fail(String partAndReason) {
+    hasFailed = true;
+    notCompared.add(partAndReason);
+  }
+
+  /** Checks whether the running brokers have the listeners of the next stage. */
+  private boolean keepsListeners(ClusterPlan running) {
+    return running.spec().listeners().equals(plan().spec().listeners())
+        && protocols(running).equals(protocols(plan()));
+  }
+
+  private static List<List<Object>> protocols(ClusterPlan plan) {
+    return plan.listeners().stream()
+        .map(
+            listener -> List.<Object>of(listener.kafkaName(), listener.port(), listener.security()))
+        .toList();
+  }
+}

@@ -1,0 +1,135 @@
+package dev.slipway.kubernetes.internal.review;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.user.SharedPermissions;
+import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.replica.PartitionReplicas;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares two plans, for what can't be read from a running cluster. */
+public final class PlannedChanges {
+  private PlannedChanges() {}
+
+  /** Returns the changes of topics, settings and ACLs. */
+  public static List<Delta> of(ClusterPlan deployed, ClusterPlan next) {
+    return Stream.of(
+            topics(deployed.topics(), next.topics()),
+            settings(deployed, next, Map.of()),
+            acls(Optional.of(deployed), next))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Returns the changes of topics. A topic that is left out stays as it is. */
+  public static List<Delta> topics(List<TopicPlan> deployed, List<TopicPlan> next) {
+    return TopicState.deltas(
+        next,
+        deployed.stream().collect(Collectors.toMap(TopicPlan::name, TopicState::of)),
+        deployed.stream()
+            .collect(Collectors.toMap(TopicPlan::name, topic -> topic.settings().keySet())));
+  }
+
+  /**
+   * Returns the changes of the settings of all nodes.
+   *
+   * @param inForce the values that the brokers use in place of the planned ones
+   */
+  public static List<Delta> settings(
+      ClusterPlan deployed, ClusterPlan next, Map<String, String> inForce) {
+    Map<String, String> planned = deployed.brokers().get(0).config().values();
+    // Defaults that only follow the number of brokers are left out.
+    Set<String> names = new HashSet<>(inForce.keySet());
+    names.removeIf(name -> Objects.equals(inForce.get(name), planned.get(name)));
+    names.addAll(deployed.spec().kafka().settings().keySet());
+    names.addAll(next.spec().kafka().settings().keySet());
+    Map<String, String> before = new HashMap<>(planned);
+    before.putAll(inForce);
+    List<Delta> deltas =
+        new ArrayList<>(
+            Delta.between(new Subject.Settings(), before, next.brokers().get(0).config().values()));
+    deltas.removeIf(delta -> !names.contains(delta.path()));
+    if (deployed.spec().quorum() instanceof NodeSpec former
+        && next.spec().quorum() instanceof NodeSpec quorum) {
+      deltas.addAll(Delta.between(new Subject.Settings(), former.settings(), quorum.settings()));
+    }
+    return deltas;
+  }
+
+  /** Returns the changes of ACLs. A cluster that is being secured may have none yet. */
+  public static List<Delta> acls(Optional<ClusterPlan> deployed, ClusterPlan next) {
+    return next.spec().security().isEmpty()
+        ? List.of()
+        : Delta.ofAcls(
+            deployed.filter(PlannedChanges::isSecured).map(PlannedChanges::acls).orElse(Set.of()),
+            acls(next));
+  }
+
+  /** Checks whether a plan is secured, and no stage between plaintext and TLS. */
+  public static boolean isSecured(ClusterPlan plan) {
+    return plan.spec().security().filter(security -> security.migrationStage() == 0).isPresent();
+  }
+
+  private static Set<AclPlan> acls(ClusterPlan plan) {
+    Set<AclPlan> acls = new HashSet<>(SharedPermissions.acls(plan.spec().security().orElseThrow()));
+    SecurityPlan.of(plan)
+        .map(SecurityPlan::allUsers)
+        .orElseGet(() -> UserPlan.of(plan.spec(), plan.listeners()))
+        .forEach(user -> acls.addAll(user.acls()));
+    return acls;
+  }
+
+  /** Returns how added brokers change the topics that the specification doesn't have. */
+  public static Map<String, String> ofAddedBrokers(ClusterPlan deployed, ClusterPlan next) {
+    int before = deployed.brokers().size();
+    int after = next.brokers().size();
+    Map<String, String> changes = new TreeMap<>();
+    if (after <= before) {
+      return changes;
+    }
+    changes.put(
+        ClusterPlan.PROBE_TOPIC, "partitions " + before + " → " + after + ", one for each broker");
+    BiConsumer<String, String> grow =
+        (topic, setting) -> {
+          Optional<String> former = deployed.brokers().get(0).config().value(setting);
+          next.brokers()
+              .get(0)
+              .config()
+              .value(setting)
+              .filter(value -> former.isPresent() && !former.get().equals(value))
+              .ifPresent(
+                  value ->
+                      changes.put(
+                          topic, "replicas " + former.get() + " → " + value + ", if it exists"));
+        };
+    PartitionReplicas.OF_KAFKA.forEach(grow);
+    if (before == 1) {
+      grow.accept("of any client", "default.replication.factor");
+    } else if (!minimum(deployed).equals(minimum(next))) {
+      changes.put(
+          "of any client", "more replicas, if it has between 2 and the new min.insync.replicas");
+    }
+    return changes;
+  }
+
+  private static Optional<String> minimum(ClusterPlan plan) {
+    return plan.brokers().get(0).config().value("min.insync.replicas");
+  }
+}

@@ -1,0 +1,139 @@
+package dev.slipway.kubernetes.internal.setting;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The changes of topics and dynamic settings that the running brokers can make while a deployment
+ * waits for something else. They are often the remedy: a shorter retention for a full disk, or more
+ * fetchers for a slow follower.
+ *
+ * <p>No replica moves, and no {@code min.insync.replicas} rises, since both need all brokers. No
+ * setting of a topic is deleted, since the brokers may not have their new default yet. The
+ * specification isn't stored yet, so each setting is recorded first: a later deployment that lacks
+ * it deletes it.
+ *
+ * @param deployed the plan of the running brokers
+ */
+public record EarlyChanges(
+    ClusterPlan deployed,
+    ClusterAdmin admin,
+    DeploymentAnnotations annotations,
+    ProgressTracker tracker) {
+  private static final String MINIMUM = "min.insync.replicas";
+
+  /** Sets the dynamic settings of these files. */
+  public void applySettings(Map<String, String> files) {
+    Map<String, String> others =
+        new TreeMap<>(new DynamicBrokerConfigs(deployed, admin, tracker).others(files));
+    others
+        .entrySet()
+        .removeIf(
+            setting ->
+                mayRaiseMinimum(
+                    Delta.of(
+                        new Subject.Settings(),
+                        setting.getKey(),
+                        setting.getValue(),
+                        files.get(setting.getKey()))));
+    if (others.isEmpty()) {
+      return;
+    }
+    Set<String> recorded =
+        new TreeSet<>(annotations.read(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS));
+    recorded.addAll(others.keySet());
+    annotations.write(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS, recorded);
+    for (String name : others.keySet()) {
+      attempt(
+          name, () -> admin.changeAll(Map.of(name, Optional.ofNullable(files.get(name))), limit()));
+    }
+  }
+
+  /** Changes the settings of the topics of a plan, then adds missing topics and partitions. */
+  public void applyTopics(ClusterPlan plan) {
+    Map<String, TopicPlan> planned =
+        plan.topics().stream().collect(Collectors.toMap(TopicPlan::name, topic -> topic));
+    Set<String> recorded = new TreeSet<>();
+    Map<String, Map<String, String>> changed = new TreeMap<>();
+
+    List<TopicPlan> grown = new ArrayList<>();
+    for (Delta delta : TopicSettings.deltas(deployed.spec(), plan, admin, annotations)) {
+      TopicPlan topic = Objects.requireNonNull(planned.get(delta.subject().name()));
+      if (delta.path().equals(Subject.Topic.WHOLE)) {
+        grown.add(topic);
+        topic.settings().keySet().forEach(name -> recorded.add(topic.name() + "/" + name));
+      } else if (delta.path().equals(Subject.Topic.PARTITIONS)) {
+        grown.add(new TopicPlan(topic.name(), topic.partitions(), 1, false, Map.of()));
+      } else if (delta.after().isPresent()
+          && !delta.path().equals(Subject.Topic.REPLICAS)
+          && !mayRaiseMinimum(delta)) {
+        changed
+            .computeIfAbsent(topic.name(), first -> new TreeMap<>())
+            .put(delta.path(), delta.after().get());
+        recorded.add(topic.name() + "/" + delta.path());
+      }
+    }
+    TopicSettings.record(recorded, annotations);
+    if (!changed.isEmpty()) {
+      attempt("settings of topics", () -> admin.ensureTopics(withSettings(changed), limit()));
+    }
+    if (!grown.isEmpty()) {
+      attempt("topics and partitions", () -> admin.ensureTopics(grown, limit()));
+    }
+  }
+
+  /** Returns plans that change nothing of existing topics but these settings. */
+  private List<TopicPlan> withSettings(Map<String, Map<String, String>> settings) {
+    Map<String, Integer> partitions = admin.partitionCounts(settings.keySet());
+    return partitions.entrySet().stream()
+        .map(
+            topic ->
+                new TopicPlan(
+                    topic.getKey(),
+                    topic.getValue(),
+                    1,
+                    false,
+                    settings.getOrDefault(topic.getKey(), Map.of())))
+        .toList();
+  }
+
+  private static boolean mayRaiseMinimum(Delta delta) {
+    return delta.path().equals(MINIMUM)
+        && number(delta.after()).orElse(Integer.MAX_VALUE) > number(delta.before()).orElse(0);
+  }
+
+  private static Optional<Integer> number(Optional<String> value) {
+    return value.map(String::strip).filter(text -> text.matches("\\d{1,4}")).map(Integer::valueOf);
+  }
+
+  /** Returns the limit of a change. The rest of the deployment may be what repairs the cluster. */
+  private Duration limit() {
+    return tracker.left().dividedBy(4);
+  }
+
+  /** Makes a change. After a refusal the others are still tried, but not after a time-out. */
+  private void attempt(String what, Runnable change) {
+    try {
+      change.run();
+      tracker.report("settings", what + ": changed through the brokers that run");
+    } catch (RequestRefusedException e) {
+      tracker.report("settings", what + ": left for later, since " + e.getMessage());
+    }
+  }
+}

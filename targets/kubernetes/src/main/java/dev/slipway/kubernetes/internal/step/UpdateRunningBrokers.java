@@ -1,0 +1,61 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
+import dev.slipway.kubernetes.internal.setting.EarlyChanges;
+import java.util.List;
+
+/**
+ * Changes topics and dynamic settings early if a node isn't ready. {@link ConfigureBrokers} waits
+ * for all nodes, so nothing could be changed until they are repaired.
+ */
+final class UpdateRunningBrokers implements DeploymentStep {
+  /** Returns no changes, since {@link ConfigureBrokers} describes them. */
+  @Override
+  public List<Step> changes(Difference difference) {
+    return List.of();
+  }
+
+  @Override
+  public void run(Rollout rollout) {
+    if (rollout.isDegraded()) {
+      update(rollout);
+    }
+  }
+
+  /**
+   * Makes the changes if the cluster serves. A failure is only reported, since a later step repeats
+   * them.
+   */
+  static void update(Rollout rollout) {
+    DeployContext context = rollout.context();
+    rollout
+        .serving()
+        .ifPresent(deployed -> context.requests().run(() -> update(deployed, rollout)));
+  }
+
+  private static void update(ClusterPlan deployed, Rollout rollout) {
+    DeployContext context = rollout.context();
+    ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), deployed);
+    try (KubernetesAccess access = new KubernetesAccess(context.target(), deployed);
+        ClusterAdmin admin = access.admin()) {
+      EarlyChanges changes = new EarlyChanges(deployed, admin, throttle.notes(), context.tracker());
+      changes.applySettings(rollout.difference().settings().after());
+      changes.applyTopics(rollout.plan());
+      // The throttle of an interrupted deployment also slows down a broker that catches up.
+      if (throttle.perSecond().isEmpty()
+          && admin.whyNotComplete(deployed.brokers().size()).isEmpty()) {
+        throttle.lift(admin.replicas());
+      }
+    } catch (IllegalStateException e) {
+      context
+          .tracker()
+          .report("settings", "topics and settings can't be changed yet: " + e.getMessage());
+    }
+    context.tracker().reach(UpdateRunningBrokers.class);
+  }
+}
