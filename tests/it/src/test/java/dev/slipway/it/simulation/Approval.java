@@ -1,0 +1,139 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** A diff with the state from which it was made, to compare it with what a deployment has done. */
+record Approval(Simulation simulation, Changes diff, ClusterState before, int restartsBefore) {
+  private static final Set<Step.Kind> STAGES =
+      Set.of(Step.Kind.REPEAT, Step.Kind.MIGRATE, Step.Kind.FINISH);
+
+  static Approval of(Simulation simulation, ClusterSpec spec) {
+    simulation.settle();
+    return new Approval(
+        simulation,
+        new Caller(simulation).target.diff(spec),
+        ClusterState.of(simulation),
+        simulation.read(simulation.kubernetes.restarted::size));
+  }
+
+  String text() {
+    return diff.summary().approval();
+  }
+
+  /** Checks that each change since the diff was in it, with its risk. */
+  void check(Caller caller) {
+    ClusterState after = ClusterState.of(simulation);
+    // A new cluster has no summary, and all its settings are in new objects.
+    boolean isNew = before.settings().isEmpty();
+    after
+        .topics()
+        .forEach(
+            (topic, fields) -> {
+              Map<String, String> former = before.topics().get(topic);
+              if (former == null) {
+                requireStep(topic);
+              } else {
+                checkFields(topic, former, fields);
+              }
+            });
+    if (!isNew) {
+      checkFields("", before.settings(), after.settings());
+      checkRestarts();
+      checkObjects(caller);
+    }
+    Stream.concat(before.users().stream(), after.users().stream())
+        .filter(entry -> before.users().contains(entry) != after.users().contains(entry))
+        .forEach(entry -> checkUser(entry, after.users().contains(entry)));
+    String version = before.quorum().get("metadata.version");
+    if (version != null
+        && !version.equals(after.quorum().getOrDefault("metadata.version", version))) {
+      requireRisk(Risk.Kind.IRREVERSIBLE, "");
+    }
+    if (before.objects().stream()
+        .anyMatch(
+            name -> name.startsWith("PersistentVolumeClaim") && !after.objects().contains(name))) {
+      requireRisk(Risk.Kind.DELETES_DATA, "volumes");
+    }
+  }
+
+  private void checkFields(String topic, Map<String, String> former, Map<String, String> now) {
+    for (String field : JsonLeaves.differing(former, now)) {
+      // An interrupted deployment has stored its static settings, so only the restarts are left.
+      if (field.contains("throttled")
+          || (field.matches("(queued|reporter).*")
+              && diff.summary().specification().isEmpty()
+              && diff.summary().restarts() > 0)) {
+        continue;
+      }
+      requireLine(topic, field);
+      if (field.equals("partitions")) {
+        requireRisk(Risk.Kind.IRREVERSIBLE, topic);
+      }
+      if (field.endsWith("retention.ms") && former.containsKey(field)) {
+        requireLine(topic, field, former.get(field));
+        if (Long.compareUnsigned(
+                Long.parseLong(now.getOrDefault(field, "0")), Long.parseLong(former.get(field)))
+            < 0) {
+          requireRisk(Risk.Kind.DELETES_DATA, topic + " " + field);
+        }
+      }
+    }
+  }
+
+  private void checkUser(String entry, boolean isAdded) {
+    String[] words = entry.split(" ", -1);
+    // Slipway's own users are listed by their Secrets.
+    requireStep(words[0].replace('_', '-'));
+    if (words[1].equals("ALLOW") && !isAdded) {
+      requireRisk(Risk.Kind.INTERRUPTS_CLIENTS, words[0]);
+    }
+  }
+
+  private void checkRestarts() {
+    List<String> all = simulation.read(() -> List.copyOf(simulation.kubernetes.restarted));
+    Set<String> restarted = new TreeSet<>(all.subList(restartsBefore, all.size()));
+    simulation.require(
+        restarted.size() <= diff.summary().restarts(),
+        "the diff counts "
+            + diff.summary().restarts()
+            + " restarts, but these pods have restarted: "
+            + restarted);
+  }
+
+  /** Checks the objects of a change with one stage. Later stages are only described as a whole. */
+  private void checkObjects(Caller caller) {
+    if (diff.steps().stream().noneMatch(step -> STAGES.contains(step.kind()))) {
+      caller.writes.stream()
+          .filter(write -> write.matches("(services|statefulsets)/.+"))
+          .forEach(write -> requireStep(write.substring(write.indexOf('/'))));
+    }
+  }
+
+  private void requireStep(String name) {
+    simulation.require(
+        diff.changes().stream().anyMatch(change -> change.object().contains(name)),
+        "no step of the diff has " + name);
+  }
+
+  private void requireLine(String... words) {
+    simulation.require(
+        diff.toString().lines().anyMatch(line -> Stream.of(words).allMatch(line::contains)),
+        "no line of the diff has " + String.join(" ", words).strip());
+  }
+
+  private void requireRisk(Risk.Kind kind, String words) {
+    simulation.require(
+        diff.summary().risks().stream()
+            .anyMatch(risk -> risk.kind() == kind && risk.description().contains(words.strip())),
+        "the diff lacks the risk " + kind + " for " + words.strip());
+  }
+}

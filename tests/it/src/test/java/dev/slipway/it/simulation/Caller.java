@@ -1,0 +1,226 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.internal.session.TargetOptions;
+import dev.slipway.testing.Until;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A process that uses Slipway. Its writes are events of the simulation, and a fault can hit one.
+ */
+final class Caller {
+  private static final Pattern PATH = Pattern.compile(".*/namespaces/[^/]+/([^/]+)/?([^/]*)");
+  private static final ExecutorService THREADS =
+      Executors.newCachedThreadPool(
+          task -> {
+            Thread thread = new Thread(task, "caller");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  private final Simulation simulation;
+  private final Fault fault;
+  private final Consumer<Caller> secondCaller;
+  final TargetOptions options;
+  final KubernetesTarget target;
+
+  /** The objects that it has written, as {@code resource/name}, and its writes to Kafka. */
+  final List<String> writes = new CopyOnWriteArrayList<>();
+
+  private int requests;
+  private volatile boolean isKilled;
+  private volatile boolean isHit;
+
+  Caller(Simulation simulation) {
+    this(simulation, Fault.NONE, first -> {});
+  }
+
+  Caller(Simulation simulation, Fault fault, Consumer<Caller> secondCaller) {
+    this.simulation = simulation;
+    this.fault = fault;
+    this.secondCaller = secondCaller;
+    HttpClient.Builder http =
+        intercepting(HttpClient.Builder.class, simulation.client.getHttpClient().newBuilder());
+    KubernetesClient client =
+        new KubernetesClientBuilder()
+            .withConfig(simulation.client.getConfiguration())
+            .withKubernetesSerialization(simulation.client.getKubernetesSerialization())
+            .withTaskExecutor(THREADS)
+            .withHttpClientFactory(
+                new HttpClient.Factory() {
+                  @Override
+                  public HttpClient.Builder newBuilder() {
+                    return http;
+                  }
+
+                  @Override
+                  public HttpClient.Builder newBuilder(io.fabric8.kubernetes.client.Config config) {
+                    return http;
+                  }
+                })
+            .build();
+    this.options =
+        TargetOptions.of(client, Timeout.adaptive(Until.LIMIT))
+            .simulating(new ModelNodes(simulation, this));
+    this.target = ModelAdmin.create(KubernetesTarget.class, options);
+  }
+
+  /** The end of a caller's process. */
+  static final class Killed extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Killed() {
+      super("the caller is killed");
+    }
+  }
+
+  /**
+   * Runs a call on another thread. Its result is the exception with which the call ends, if any.
+   */
+  Future<Optional<RuntimeException>> begin(Consumer<KubernetesTarget> call) {
+    return THREADS.submit(
+        () -> {
+          try {
+            call.accept(target);
+            return Optional.empty();
+          } catch (RuntimeException e) {
+            return Optional.of(e);
+          }
+        });
+  }
+
+  void kill() {
+    isKilled = true;
+  }
+
+  boolean isKilled() {
+    return isKilled;
+  }
+
+  boolean isHit() {
+    return isHit;
+  }
+
+  Object toKafka(String name, boolean isWrite, Function<ModelAdmin.Outcome, Object> request) {
+    requireAlive();
+    if (!isWrite) {
+      return simulation.read(() -> request.apply(ModelAdmin.Outcome.RESPONSE));
+    }
+    ModelAdmin.Outcome outcome = next(true);
+    return write("kafka/" + name, () -> request.apply(outcome));
+  }
+
+  private <T> T write(String name, Supplier<T> request) {
+    return simulation.event(
+        name,
+        () -> {
+          requireAlive();
+          writes.add(name);
+          return request.get();
+        });
+  }
+
+  /** Counts a request, and lets the fault hit if it is its turn. */
+  private synchronized ModelAdmin.Outcome next(boolean isWrite) {
+    requireAlive();
+    if ((!isWrite && fault.kind() != Fault.Kind.SECOND_CALLER) || ++requests != fault.request()) {
+      return ModelAdmin.Outcome.RESPONSE;
+    }
+    isHit = true;
+    simulation.change(fault.toString(), () -> isKilled = fault.kind() == Fault.Kind.KILL);
+    requireAlive();
+    if (fault.kind() == Fault.Kind.SECOND_CALLER) {
+      secondCaller.accept(this);
+      return ModelAdmin.Outcome.RESPONSE;
+    }
+    return ModelAdmin.Outcome.valueOf(fault.kind().name());
+  }
+
+  private void requireAlive() {
+    if (isKilled) {
+      throw new Killed();
+    }
+  }
+
+  /**
+   * Wraps a client or its builder, so that all clients derived from it send through this caller.
+   */
+  private <T> T intercepting(Class<T> type, Object real) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("sendAsync")) {
+            return toApiServer(
+                (HttpClient) real, (HttpRequest) arguments[0], (Class<?>) arguments[1]);
+          }
+          try {
+            Object result = method.invoke(real, arguments);
+            if (result instanceof HttpClient.Builder) {
+              return intercepting(HttpClient.Builder.class, result);
+            }
+            return result instanceof HttpClient ? intercepting(HttpClient.class, result) : result;
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private CompletableFuture<?> toApiServer(HttpClient http, HttpRequest request, Class<?> type) {
+    simulation.noteRequest();
+    String path = request.uri().getPath();
+    if (request.method().equals("GET")) {
+      // The API server has no kubelet from which it could get a log.
+      return path.endsWith("/log") ? failure(404) : http.sendAsync(request, type);
+    }
+    requireAlive();
+    if (Thread.currentThread().getName().startsWith("slipway-lease")) {
+      return http.sendAsync(request, type);
+    }
+    boolean isWrite =
+        !path.endsWith("reviews") && !String.valueOf(request.uri().getQuery()).contains("dryRun");
+    ModelAdmin.Outcome outcome = next(isWrite);
+    if (!isWrite) {
+      return http.sendAsync(request, type);
+    }
+    if (outcome == ModelAdmin.Outcome.LOST_REQUEST) {
+      return failure(503);
+    }
+    Matcher object = PATH.matcher(path);
+    boolean isNamespaced = object.matches();
+    return write(
+        isNamespaced ? object.group(1) + "/" + object.group(2) : "namespaces/",
+        () -> {
+          CompletableFuture<?> response = http.sendAsync(request, type);
+          response.join();
+          if (isNamespaced) {
+            simulation.kubernetes.observe(object.group(1), object.group(2));
+          }
+          return outcome == ModelAdmin.Outcome.RESPONSE ? response : failure(504);
+        });
+  }
+
+  private static CompletableFuture<?> failure(int status) {
+    return CompletableFuture.failedFuture(
+        new KubernetesClientException("the request has failed", status, null));
+  }
+}

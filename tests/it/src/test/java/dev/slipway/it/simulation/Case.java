@@ -1,0 +1,266 @@
+package dev.slipway.it.simulation;
+
+import static dev.slipway.dsl.Slipway.cluster;
+
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.kubernetes.change.Changes;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/** A case of the simulation: a change of a cluster in some condition, with a fault. */
+record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
+  /** The time without a write after which a caller is taken to wait. It affects no verdict. */
+  private static final Duration WAITING = Duration.ofMillis(400);
+
+  private static final Duration INTERVAL = Duration.ofMillis(10);
+
+  /**
+   * The end of a case.
+   *
+   * @param writes the number of writes of the first caller
+   */
+  record End(ClusterState state, int writes) {}
+
+  /** Returns the case whose end this one must have. */
+  Case undisturbed() {
+    return new Case(pair, layout, condition.blocks() ? Condition.HEALTHY : condition, Fault.NONE);
+  }
+
+  Case with(Fault other) {
+    return new Case(pair, layout, condition, other);
+  }
+
+  @Override
+  public String toString() {
+    return pair + " " + layout + " " + condition + " " + fault;
+  }
+
+  /**
+   * Runs the case, and fails if an invariant is violated.
+   *
+   * @param expected the end of the undisturbed case, unless this is that case
+   */
+  End run(KubernetesClient client, Optional<ClusterState> expected) {
+    try (Simulation simulation = Simulation.start(client)) {
+      Run run = new Run(this, simulation, expected);
+      try {
+        End end = run.toEnd();
+        simulation.assertNoViolations(this + "\n" + run.diffs);
+        return end;
+      } catch (RuntimeException e) {
+        simulation.require(false, e.toString());
+        simulation.assertNoViolations(this + "\n" + run.diffs);
+        throw e;
+      }
+    }
+  }
+
+  /** The callers of one run of a case. */
+  private static final class Run {
+    private final Pair pair;
+    private final Condition condition;
+    private final Case one;
+    private final Simulation simulation;
+    private final Optional<ClusterState> expected;
+    private final ClusterSpec base;
+    private final ClusterSpec after;
+    private final StringBuilder diffs = new StringBuilder();
+    private Optional<Consumer<Caller>> otherChange = Optional.empty();
+    private volatile boolean isOvertaken;
+
+    Run(Case one, Simulation simulation, Optional<ClusterState> expected) {
+      this.one = one;
+      this.pair = one.pair;
+      this.condition = one.condition;
+      this.simulation = simulation;
+      this.expected = expected;
+      this.base = one.layout.spec(simulation.namespace);
+      this.after = pair.after.apply(base);
+    }
+
+    End toEnd() {
+      otherChange = pair.prepare(simulation, base);
+      if (pair != Pair.CREATION) {
+        simulation.admin().createTopics(List.of(new NewTopic("__consumer_offsets", 2, (short) 3)));
+      }
+      condition.begin(simulation, one.layout);
+      Invariants invariants =
+          simulation.read(() -> new Invariants(simulation, pair, pair.before.apply(base), after));
+      simulation.checkAfterEachEvent(invariants::check);
+
+      Caller first = new Caller(simulation, one.fault, this::deployAnother);
+      boolean isComplete = change(first, condition.blocks());
+      Condition.end(simulation);
+      if (!isComplete) {
+        simulation.require(change(new Caller(simulation), false), "the second attempt has failed");
+      }
+
+      simulation.settle();
+      ClusterState end = ClusterState.of(simulation);
+      simulation.change("end", invariants::checkUsers);
+      expected.ifPresent(
+          state ->
+              simulation.require(
+                  end.equals(state), "the end is " + end + "\n(undisturbed: " + state + ")"));
+      if (pair != Pair.DELETION) {
+        Caller last = new Caller(simulation);
+        Changes left = last.target.diff(after);
+        simulation.require(left.isEmpty(), "the diff at the end is " + left);
+        last.target.deploy(after).close();
+        simulation.require(last.writes.isEmpty(), "a further deployment writes " + last.writes);
+      }
+      return new End(end, first.writes.size());
+    }
+
+    /** Makes the change as a careful user does, and returns whether it is complete. */
+    private boolean change(Caller caller, boolean isBlocked) {
+      Optional<Approval> approval =
+          otherChange.isPresent() ? Optional.empty() : Optional.of(Approval.of(simulation, after));
+      approval.ifPresent(approved -> diffs.append(approved.diff()).append("\n\n"));
+      Future<Optional<RuntimeException>> call =
+          caller.begin(
+              target ->
+                  approval.ifPresentOrElse(
+                      approved -> target.deployApproved(after, approved.text()).close(),
+                      () -> otherChange.orElseThrow().accept(caller)));
+      if (isBlocked) {
+        endCondition(caller, call);
+      }
+      Optional<RuntimeException> failure = await(caller, call);
+      if (isOvertaken) {
+        isOvertaken = false;
+        simulation.require(
+            has(failure, FailureCode.NOT_APPROVED), "an outdated approval is accepted: " + failure);
+        return false;
+      }
+      approval.ifPresent(approved -> approved.check(caller));
+      if (failure.isPresent() && !caller.isKilled()) {
+        diffs.append(failure.get()).append("\n\n");
+        simulation.require(
+            (caller.isHit() || isBlocked) && failure.get() instanceof ProvisioningException,
+            "the caller fails with " + failure.get());
+      }
+      if (failure.isEmpty() && caller.isHit()) {
+        // The lost request may have been the deletion of the Lease.
+        simulation.lease().delete();
+      }
+      simulation.expireLease();
+      return failure.isEmpty();
+    }
+
+    /** Ends the condition, or kills the caller, when the caller waits and has done what it can. */
+    private void endCondition(Caller caller, Future<?> call) {
+      BooleanSupplier hasEnded = () -> call.isDone() || caller.isKilled();
+      boolean isApplied =
+          Deadline.adaptive(Duration.ofSeconds(10))
+              .until(
+                  INTERVAL,
+                  () -> hasEnded.getAsBoolean() || caller.isHit() || notApplied().isEmpty());
+      simulation.require(isApplied, "while it waits, the caller doesn't apply " + notApplied());
+      Deadline.never()
+          .until(
+              INTERVAL,
+              () ->
+                  hasEnded.getAsBoolean()
+                      || (!caller.writes.isEmpty() && simulation.isIdleFor(WAITING))
+                      || simulation.isIdleFor(WAITING.multipliedBy(10)));
+      if (condition.outlastsCaller()) {
+        simulation.change("the caller is killed", caller::kill);
+      } else if (!hasEnded.getAsBoolean()) {
+        Condition.end(simulation);
+      }
+    }
+
+    /** Returns the changes in Kafka that the running brokers could have, and lack. */
+    private List<String> notApplied() {
+      ClusterState goal = expected.orElseThrow();
+      ClusterState now = ClusterState.of(simulation);
+      List<String> missing = new ArrayList<>();
+      goal.topics()
+          .forEach(
+              (name, fields) -> {
+                Map<String, String> present = now.topics().getOrDefault(name, Map.of());
+                // With ZooKeeper, new partitions need as many running brokers as they have
+                // replicas.
+                boolean hasBrokers =
+                    condition != Condition.BROKER_DOWN || one.layout != Layout.ZOOKEEPER;
+                if (hasBrokers
+                    ? !present.equals(fields)
+                    : !present.isEmpty()
+                        && !Objects.equals(
+                            present.get("retention.ms"), fields.get("retention.ms"))) {
+                  missing.add("topic " + name);
+                }
+              });
+      if (pair == Pair.DYNAMIC_SETTINGS && !now.settings().equals(goal.settings())) {
+        missing.add("settings");
+      }
+      if (pair == Pair.USERS && !now.users().equals(goal.users())) {
+        missing.add("users");
+      }
+      return missing;
+    }
+
+    private Optional<RuntimeException> await(
+        Caller caller, Future<Optional<RuntimeException>> call) {
+      if (!Deadline.adaptive(Duration.ofSeconds(30))
+          .until(INTERVAL, () -> call.isDone() || caller.isKilled())) {
+        simulation.require(false, "the caller hangs");
+        caller.kill();
+      }
+      if (caller.isKilled()) {
+        call.cancel(true);
+        // A write that has begun ends first.
+        return simulation.read(() -> Optional.of(new Caller.Killed()));
+      }
+      try {
+        return call.get();
+      } catch (ExecutionException | InterruptedException e) {
+        throw new IllegalStateException(String.valueOf(e.getCause()), e);
+      }
+    }
+
+    /** Deploys a longer retention, unless the first caller holds the Lease. */
+    private void deployAnother(Caller first) {
+      ClusterSpec other =
+          cluster(pair.before.apply(base))
+              .kafka(
+                  kafka ->
+                      kafka.topic(
+                          "orders", topic -> topic.partitions(3).setting("retention.ms", "-1")))
+              .build();
+      boolean isHeld = simulation.lease().get() != null;
+      Caller second = new Caller(simulation);
+      if (!isHeld && first.writes.isEmpty()) {
+        second.target.holdBeforeFinalizing().deploy(other).close();
+        isOvertaken = true;
+      } else if (isHeld) {
+        Optional<RuntimeException> failure =
+            await(second, second.begin(target -> target.deploy(other).close()));
+        simulation.require(
+            failure.isPresent() && second.writes.isEmpty(),
+            "a second caller ignores the Lease, and writes " + second.writes);
+      }
+    }
+
+    private static boolean has(Optional<RuntimeException> failure, FailureCode code) {
+      return failure
+          .filter(e -> e instanceof ApplyException refusal && refusal.code() == code)
+          .isPresent();
+    }
+  }
+}

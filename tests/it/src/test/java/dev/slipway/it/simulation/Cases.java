@@ -1,0 +1,91 @@
+package dev.slipway.it.simulation;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+
+/** Generates and runs cases. The end of an undisturbed case is computed once for all others. */
+final class Cases {
+  private final Supplier<KubernetesClient> client;
+  private final Map<Case, FutureTask<Case.End>> undisturbed = new ConcurrentHashMap<>();
+
+  Cases(Supplier<KubernetesClient> client) {
+    this.client = client;
+  }
+
+  /** Returns each pair with each of its layouts, in each condition, without a fault. */
+  static List<Case> all() {
+    List<Case> all = new ArrayList<>();
+    for (Pair pair : Pair.values()) {
+      for (Layout layout : pair.layouts) {
+        for (Condition condition : Condition.values()) {
+          if (condition.fits(pair, layout)) {
+            all.add(new Case(pair, layout, condition, Fault.NONE));
+          }
+        }
+      }
+    }
+    return all;
+  }
+
+  /**
+   * Runs the case that a seed stands for. Seeds below 100 have the usual layouts, whose undisturbed
+   * ends every run knows anyway.
+   */
+  void run(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<Case> all =
+        all().stream()
+            .filter(one -> seed >= 100 || one.layout() == one.pair().usualLayout())
+            .toList();
+    Case one = all.get(random.nextInt(all.size()));
+    List<Fault.Kind> kinds =
+        new ArrayList<>(
+            List.of(
+                Fault.Kind.KILL,
+                Fault.Kind.KILL,
+                Fault.Kind.LOST_REQUEST,
+                Fault.Kind.LOST_RESPONSE));
+    // A second caller would wait for the condition, too.
+    if (!one.condition().blocks() && one.pair().changesDeployedCluster()) {
+      kinds.addAll(Collections.nCopies(2, Fault.Kind.SECOND_CALLER));
+    }
+    run(
+        one.with(
+            new Fault(
+                kinds.get(random.nextInt(kinds.size())),
+                1 + (int) (random.nextDouble() * writes(one)))));
+  }
+
+  void run(Case one) {
+    Case.End expected = end(one.undisturbed());
+    if (!one.equals(one.undisturbed())) {
+      one.run(client.get(), Optional.of(expected.state()));
+    }
+  }
+
+  /** Returns the number of writes of a case if nothing disturbs it. */
+  int writes(Case one) {
+    return end(one.undisturbed()).writes();
+  }
+
+  private Case.End end(Case one) {
+    FutureTask<Case.End> end =
+        undisturbed.computeIfAbsent(
+            one, first -> new FutureTask<>(() -> one.run(client.get(), Optional.empty())));
+    end.run();
+    try {
+      return end.get();
+    } catch (ExecutionException | InterruptedException e) {
+      throw new AssertionError(String.valueOf(e.getCause()), e);
+    }
+  }
+}

@@ -1,0 +1,289 @@
+package dev.slipway.it.simulation;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.RaftVoterEndpoint;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+
+/**
+ * The model of ZooKeeper and Kafka: the running servers, their quorums and the metadata. It knows
+ * the servers only by their files. {@link ModelContractTest} compares it with real servers.
+ */
+final class KafkaModel {
+  static final String MINIMUM = "min.insync.replicas";
+
+  /** The settings of topics that the model knows, with their defaults. */
+  private static final Map<String, String> TOPIC_DEFAULTS =
+      Map.of(
+          "retention.ms",
+          "604800000",
+          "retention.bytes",
+          "-1",
+          "cleanup.policy",
+          "delete",
+          MINIMUM,
+          "1",
+          "unclean.leader.election.enable",
+          "false");
+
+  final Map<String, ServerProcess> running = new TreeMap<>();
+
+  /** The names of the pods whose brokers don't catch up. */
+  final Set<String> lagging = new HashSet<>();
+
+  final Map<String, TopicModel> topics = new TreeMap<>();
+
+  /** The dynamic settings by broker id. The empty id stands for all brokers. */
+  private final Map<String, Map<String, String>> dynamic = new TreeMap<>();
+
+  final Set<AclBinding> acls = new HashSet<>();
+  final Map<String, String> passwords = new TreeMap<>();
+  final Map<ClientQuotaEntity, Map<String, Double>> quotas = new HashMap<>();
+
+  /** The brokers that KRaft controllers know, also if they are down. */
+  final Set<Integer> known = new TreeSet<>();
+
+  final Set<Integer> voters = new TreeSet<>();
+  final Map<Integer, Set<RaftVoterEndpoint>> voterEndpoints = new TreeMap<>();
+  final Map<String, Short> features = new TreeMap<>();
+
+  /** True once the KRaft controllers have the metadata of the brokers. */
+  boolean isLedByKraft;
+
+  private int leadingServer = -1;
+  private int leadingController = -1;
+
+  void start(ServerProcess process) {
+    running.put(process.pod, process);
+    if (process.isController() && voters.isEmpty()) {
+      voters.addAll(process.members());
+      features.put("metadata.version", process.metadataVersion());
+    }
+    if (process.isController()) {
+      voterEndpoints.putIfAbsent(process.id(), endpoints(process));
+    }
+  }
+
+  Set<RaftVoterEndpoint> endpoints(ServerProcess controller) {
+    Set<RaftVoterEndpoint> endpoints = new HashSet<>();
+    listeners(controller, "listeners")
+        .forEach(
+            (name, address) ->
+                endpoints.add(new RaftVoterEndpoint(name, controller.pod, port(address))));
+    return endpoints;
+  }
+
+  void stop(String pod) {
+    ServerProcess process = running.remove(pod);
+    if (process != null && process.isBroker()) {
+      partitions().forEach(partition -> partition.lose(process.id()));
+    }
+  }
+
+  /** Registers brokers, or else lets replicas catch up. Returns whether anything has changed. */
+  boolean step() {
+    List<ServerProcess> started =
+        processes(process -> process.isBroker() && !process.isRegistered && hasQuorum(process));
+    for (ServerProcess broker : started) {
+      broker.isRegistered = true;
+      known.add(broker.id());
+    }
+    List<ServerProcess> brokers = brokers();
+    isLedByKraft |=
+        leadingController().isPresent()
+            && !brokers.isEmpty()
+            && brokers.stream().allMatch(broker -> broker.usesKraft() || broker.migrates());
+    Set<Integer> fetching =
+        brokers.stream()
+            .filter(broker -> !lagging.contains(broker.pod))
+            .map(ServerProcess::id)
+            .collect(Collectors.toSet());
+    return !started.isEmpty()
+        || partitions()
+            .map(partition -> partition.catchUp(fetching))
+            .reduce(false, Boolean::logicalOr);
+  }
+
+  /** Checks whether the probe of a server passes. */
+  boolean isReady(ServerProcess process) {
+    return hasQuorum(process)
+        && (!process.isBroker()
+            || (process.isRegistered
+                && partitions()
+                    .noneMatch(
+                        partition ->
+                            partition.leader >= 0
+                                && partition.replicas.contains(process.id())
+                                && !partition.inSync.contains(process.id()))));
+  }
+
+  /** Checks whether the quorum serves that a server uses or belongs to. */
+  boolean hasQuorum(ServerProcess process) {
+    if (process.usesKraft()) {
+      return leadingController().isPresent();
+    }
+    return process.isZooKeeper() ? hasMajority(process) : leadingServer().isPresent();
+  }
+
+  private boolean hasMajority(ServerProcess server) {
+    Set<Integer> members = server.members();
+    return members.isEmpty()
+        || 2 * processes(other -> other.isZooKeeper() && members.contains(other.id())).size()
+            > members.size();
+  }
+
+  /** Returns the leader of ZooKeeper. The server with the highest id wins an election. */
+  OptionalInt leadingServer() {
+    OptionalInt leader =
+        elected(processes(process -> process.isZooKeeper() && hasMajority(process)), leadingServer);
+    leadingServer = leader.orElse(-1);
+    return leader;
+  }
+
+  OptionalInt leadingController() {
+    List<ServerProcess> members =
+        processes(process -> process.isController() && voters.contains(process.id()));
+    OptionalInt leader =
+        2 * members.size() > voters.size()
+            ? elected(members, leadingController)
+            : OptionalInt.empty();
+    leadingController = leader.orElse(-1);
+    return leader;
+  }
+
+  private static OptionalInt elected(List<ServerProcess> candidates, int former) {
+    return candidates.stream().anyMatch(candidate -> candidate.id() == former)
+        ? OptionalInt.of(former)
+        : candidates.stream().mapToInt(ServerProcess::id).max();
+  }
+
+  List<ServerProcess> processes(Predicate<ServerProcess> which) {
+    return running.values().stream().filter(which).toList();
+  }
+
+  /** Returns the registered brokers. */
+  List<ServerProcess> brokers() {
+    return processes(process -> process.isRegistered);
+  }
+
+  Optional<ServerProcess> broker(int id) {
+    return brokers().stream().filter(broker -> broker.id() == id).findFirst();
+  }
+
+  Stream<TopicModel.Partition> partitions() {
+    return topics.values().stream().flatMap(topic -> topic.partitions.stream());
+  }
+
+  Map<String, String> dynamic(String broker) {
+    return dynamic.computeIfAbsent(broker, first -> new TreeMap<>());
+  }
+
+  /** Returns the effective settings of a server. */
+  Map<String, String> settings(ServerProcess process) {
+    Map<String, String> settings = new TreeMap<>(process.file);
+    if (process.isBroker()) {
+      settings.putAll(dynamic(""));
+      settings.putAll(dynamic(Integer.toString(process.id())));
+    }
+    return settings;
+  }
+
+  /** Returns the settings of a topic that has none of its own. */
+  Map<String, String> topicDefaults() {
+    Map<String, String> ofBroker =
+        brokers().stream().findFirst().map(this::settings).orElse(Map.of());
+    Map<String, String> settings = new TreeMap<>(TOPIC_DEFAULTS);
+    settings.replaceAll(
+        (name, value) -> ofBroker.getOrDefault(name, ofBroker.getOrDefault("log." + name, value)));
+    return settings;
+  }
+
+  /** Returns the effective settings of a topic. */
+  Map<String, String> settings(TopicModel topic) {
+    Map<String, String> settings = topicDefaults();
+    settings.putAll(topic.settings);
+    return settings;
+  }
+
+  /** Returns the parts of a setting such as {@code listeners}, by the name of the listener. */
+  Map<String, String> listeners(ServerProcess process, String setting) {
+    Map<String, String> parts = new TreeMap<>();
+    for (String part : settings(process).getOrDefault(setting, "").split(",", -1)) {
+      String[] words = part.split(":(//)?", 2);
+      if (words.length == 2) {
+        parts.put(words[0], words[1]);
+      }
+    }
+    return parts;
+  }
+
+  /** Returns the name of the listener that a server has at a port. */
+  Optional<String> listenerAt(ServerProcess process, int port) {
+    return listeners(process, "listeners").entrySet().stream()
+        .filter(listener -> port(listener.getValue()) == port)
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  String protocol(ServerProcess process, String listener) {
+    return listeners(process, "listener.security.protocol.map").getOrDefault(listener, "");
+  }
+
+  /** Returns the certificate that a listener presents; empty without TLS. */
+  Optional<X509Certificate> certificate(ServerProcess process, String listener) {
+    String path =
+        process.file.getOrDefault(
+            "listener.name." + listener.toLowerCase(Locale.ROOT) + ".ssl.keystore.location", "");
+    String pem = process.mounted.getOrDefault(path.substring(path.lastIndexOf('/') + 1), "");
+    int begin = pem.indexOf("-----BEGIN CERTIFICATE");
+    if (begin < 0 || !protocol(process, listener).endsWith("SSL")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          (X509Certificate)
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificate(
+                      new ByteArrayInputStream(
+                          pem.substring(begin).getBytes(StandardCharsets.UTF_8))));
+    } catch (CertificateException e) {
+      throw new AssertionError(path, e);
+    }
+  }
+
+  /** Checks whether a client that connects to a host accepts the listener's certificate. */
+  boolean isTrusted(ServerProcess process, String listener, String host) {
+    try {
+      Optional<X509Certificate> certificate = certificate(process, listener);
+      return certificate.isEmpty()
+          ? !protocol(process, listener).endsWith("SSL")
+          : Stream.ofNullable(certificate.get().getSubjectAlternativeNames())
+              .flatMap(Collection::stream)
+              .anyMatch(name -> name.get(1).equals(host));
+    } catch (CertificateException e) {
+      throw new AssertionError(host, e);
+    }
+  }
+
+  private static int port(String address) {
+    return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+  }
+}

@@ -1,0 +1,34 @@
+package dev.slipway.it.simulation;
+
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Kills the caller of each kind of change at each of its writes. */
+@Tag("cluster")
+@Tag("part-kills")
+@Repeat
+class KillsSimulationTest {
+  @RegisterExtension
+  static final ApiServerExtension API = new ApiServerExtension(KillsSimulationTest.class);
+
+  @TestFactory
+  Stream<DynamicTest> continuesAfterKillAtEachWrite() {
+    KubernetesModel.createNodes(API.client());
+    Cases cases = new Cases(API::client);
+    return Stream.of(Pair.values())
+        .map(pair -> new Case(pair, pair.usualLayout(), Condition.HEALTHY, Fault.NONE))
+        .flatMap(
+            one ->
+                IntStream.rangeClosed(1, cases.writes(one))
+                    .mapToObj(write -> one.with(new Fault(Fault.Kind.KILL, write))))
+        .map(one -> dynamicTest(one.toString(), () -> cases.run(one)));
+  }
+}

@@ -1,0 +1,397 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The models of the StatefulSet controller, the garbage collector, the kubelets and the load
+ * balancers, for one namespace of a real API server.
+ */
+final class KubernetesModel {
+  private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+  private static final String NODE_ADDRESSES = "192.0.2.";
+  private static final int NODES = 3;
+  private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final KafkaModel kafka;
+  private final Map<String, StatefulSet> sets = new TreeMap<>();
+  private final Map<String, Pod> pods = new TreeMap<>();
+  private final Map<String, Service> services = new TreeMap<>();
+  final Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
+
+  /** The names of the pods that don't start. */
+  final Set<String> pending = new HashSet<>();
+
+  /** The names of the pods that were replaced, once for each time. */
+  final List<String> restarted = new ArrayList<>();
+
+  private final Set<String> deleted = new HashSet<>();
+
+  /** The names of the StatefulSets that were deleted without their pods, and not created again. */
+  private final Set<String> orphaning = new HashSet<>();
+
+  boolean assignsAddresses = true;
+  boolean forwardsConnections = true;
+  private int addresses;
+
+  KubernetesModel(KubernetesClient client, String namespace, KafkaModel kafka) {
+    this.client = client;
+    this.namespace = namespace;
+    this.kafka = kafka;
+  }
+
+  /** A port of a pod. */
+  record PodPort(String pod, int port) {}
+
+  /** Creates the Kubernetes nodes that all simulations share. */
+  static void createNodes(KubernetesClient client) {
+    for (int number = 1; number <= NODES; number++) {
+      Node node =
+          new NodeBuilder()
+              .withNewMetadata()
+              .withName("node" + number)
+              .addToLabels("topology.kubernetes.io/zone", "zone-" + number)
+              .endMetadata()
+              .withNewStatus()
+
+              // The API server prefers the host name for connections to a kubelet.
+              .addNewAddress("localhost", "Hostname")
+              .addNewAddress(NODE_ADDRESSES + number, "InternalIP")
+              .addNewCondition()
+              .withType("Ready")
+              .withStatus("True")
+              .endCondition()
+              .endStatus()
+              .build();
+      client.resource(node).create();
+    }
+  }
+
+  /** Reads an object that a caller has written. A server stops as soon as its pod is deleted. */
+  void observe(String resource, String name) {
+    switch (resource) {
+      case "statefulsets" -> {
+        observe(StatefulSet.class, name, sets);
+        orphaning.removeIf(sets::containsKey);
+        sets.values().stream()
+            .filter(set -> set.hasFinalizer("orphan"))
+            .forEach(set -> orphaning.add(name(set)));
+      }
+      case "services" -> observe(Service.class, name, services);
+      case "persistentvolumeclaims" -> observe(PersistentVolumeClaim.class, name, claims);
+      case "pods" -> {
+        observe(Pod.class, name, pods);
+        if (!pods.containsKey(name) || pods.get(name).isMarkedForDeletion()) {
+          stop(name);
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private <T extends HasMetadata> void observe(Class<T> kind, String name, Map<String, T> known) {
+    var all = client.resources(kind).inNamespace(namespace);
+    if (name.isEmpty()) {
+      all.list().getItems().forEach(object -> known.put(name(object), object));
+    } else {
+      known.compute(name, (same, former) -> all.withName(name).get());
+    }
+  }
+
+  private void stop(String pod) {
+    deleted.add(pod);
+    kafka.stop(pod);
+  }
+
+  /** Makes the next changes of each controller, and returns whether there were any. */
+  boolean step() {
+    return List.of(
+            assignAddresses(),
+            reportStatus(),
+            startServers(),
+            removePods(),
+            createPods(),
+            collectGarbage())
+        .contains(true);
+  }
+
+  private boolean assignAddresses() {
+    List<Service> waiting =
+        services.values().stream()
+            .filter(
+                service ->
+                    assignsAddresses
+                        && "LoadBalancer".equals(service.getSpec().getType())
+                        && ingress(service).isEmpty())
+            .toList();
+    for (Service service : waiting) {
+      String status =
+          "{\"status\":{\"loadBalancer\":{\"ingress\":[{\"ip\":\"198.51.100."
+              + ++addresses
+              + "\"}]}}}";
+      services.put(
+          name(service), client.resource(service).subresource("status").patch(MERGE, status));
+    }
+    return !waiting.isEmpty();
+  }
+
+  private static List<String> ingress(Service service) {
+    return service.getStatus().getLoadBalancer().getIngress().stream()
+        .map(LoadBalancerIngress::getIp)
+        .toList();
+  }
+
+  /** Returns the port of a pod to which an external address leads. */
+  Optional<PodPort> route(Endpoint address) {
+    for (Service service : services.values()) {
+      String pod = service.getSpec().getSelector().get(POD_NAME);
+      for (ServicePort port : service.getSpec().getPorts()) {
+        boolean matches =
+            address.host().startsWith(NODE_ADDRESSES)
+                ? Objects.equals(port.getNodePort(), address.port())
+                : forwardsConnections
+                    && ingress(service).contains(address.host())
+                    && port.getPort() == address.port();
+        if (matches && pod != null) {
+          return Optional.of(new PodPort(pod, port.getTargetPort().getIntVal()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean createPods() {
+    int before = pods.size();
+    for (StatefulSet set : sets.values()) {
+      for (int ordinal = 0;
+          ordinal < set.getSpec().getReplicas() && !set.isMarkedForDeletion();
+          ordinal++) {
+        if (!pods.containsKey(name(set) + "-" + ordinal)) {
+          createPod(set, ordinal);
+        }
+      }
+    }
+    return pods.size() > before;
+  }
+
+  private void createPod(StatefulSet set, int ordinal) {
+    String name = name(set) + "-" + ordinal;
+    Pod pod =
+        new PodBuilder()
+            .withNewMetadataLike(set.getSpec().getTemplate().getMetadata())
+            .withName(name)
+            .withNamespace(namespace)
+            .addToLabels(POD_NAME, name)
+            .addToOwnerReferences(
+                new OwnerReferenceBuilder()
+                    .withApiVersion("apps/v1")
+                    .withKind("StatefulSet")
+                    .withName(name(set))
+                    .withUid(set.getMetadata().getUid())
+                    .withController(true)
+                    .build())
+            .endMetadata()
+            .withNewSpecLike(set.getSpec().getTemplate().getSpec())
+            .withNodeName("node" + (ordinal % NODES + 1))
+            .endSpec()
+            .build();
+    for (PersistentVolumeClaim template : set.getSpec().getVolumeClaimTemplates()) {
+      String claim = name(template) + "-" + name;
+      claims.computeIfAbsent(claim, missing -> createClaim(template, claim));
+      pod.getSpec()
+          .getVolumes()
+          .add(
+              new VolumeBuilder()
+                  .withName(name(template))
+                  .withNewPersistentVolumeClaim(claim, false)
+                  .build());
+    }
+    pods.put(name, client.resource(pod).create());
+    if (deleted.remove(name)) {
+      restarted.add(name);
+    }
+  }
+
+  private PersistentVolumeClaim createClaim(PersistentVolumeClaim template, String name) {
+    PersistentVolumeClaim claim =
+        new PersistentVolumeClaimBuilder(template)
+            .editMetadata()
+            .withName(name)
+            .withNamespace(namespace)
+            .endMetadata()
+            .build();
+    String status = "{\"status\":{\"phase\":\"Bound\",\"capacity\":{\"storage\":\"%s\"}}}";
+    return client
+        .resource(client.resource(claim).create())
+        .subresource("status")
+        .patch(
+            MERGE, status.formatted(claim.getSpec().getResources().getRequests().get("storage")));
+  }
+
+  /** Removes the pods that are being deleted, and those that their StatefulSet doesn't have. */
+  private boolean removePods() {
+    List<Pod> ended =
+        pods.values().stream()
+            .filter(
+                pod -> {
+                  int last = name(pod).lastIndexOf('-');
+                  String owner = name(pod).substring(0, last);
+                  StatefulSet set = sets.get(owner);
+                  if (pod.isMarkedForDeletion() || orphaning.contains(owner)) {
+                    return pod.isMarkedForDeletion();
+                  }
+                  return set == null
+                      || set.isMarkedForDeletion()
+                      || Integer.parseInt(name(pod).substring(last + 1))
+                          >= set.getSpec().getReplicas();
+                })
+            .toList();
+    ended.forEach(pod -> removePod(name(pod)));
+    return !ended.isEmpty();
+  }
+
+  void removePod(String name) {
+    stop(name);
+    client.pods().inNamespace(namespace).withName(name).withGracePeriod(0).delete();
+    pods.remove(name);
+  }
+
+  /** Removes the finalizers of StatefulSets and claims whose pods have ended. */
+  private boolean collectGarbage() {
+    Predicate<HasMetadata> collected =
+        object -> {
+          if (!object.isMarkedForDeletion()
+              || (!orphaning.contains(name(object))
+                  && pods.keySet().stream()
+                      .anyMatch(
+                          pod -> pod.startsWith(name(object)) || name(object).endsWith(pod)))) {
+            return false;
+          }
+          client.resource(object).patch(MERGE, "{\"metadata\":{\"finalizers\":null}}");
+          return true;
+        };
+    return sets.values().removeIf(collected) || claims.values().removeIf(collected);
+  }
+
+  private boolean startServers() {
+    int before = kafka.running.size();
+    Map<String, Map<String, String>> read = new HashMap<>();
+    for (Pod pod : pods.values()) {
+      if (!kafka.running.containsKey(name(pod))
+          && !pod.isMarkedForDeletion()
+          && !pending.contains(name(pod))) {
+        String image = pod.getSpec().getContainers().get(0).getImage();
+        ServerProcess process =
+            new ServerProcess(
+                name(pod),
+                image.substring(image.lastIndexOf(':') + 1),
+                read.computeIfAbsent(name(pod).replaceFirst("\\d+$", ""), first -> files(pod)),
+                () -> files(pod));
+        if (process.isConfigured()) {
+          kafka.start(process);
+        }
+      }
+    }
+    return kafka.running.size() > before;
+  }
+
+  /** Reads the files of a pod's ConfigMaps and Secrets. */
+  Map<String, String> files(Pod pod) {
+    Map<String, String> files = new HashMap<>();
+    for (Volume volume : pod.getSpec().getVolumes()) {
+      if (volume.getConfigMap() != null) {
+        Optional.ofNullable(
+                client
+                    .configMaps()
+                    .inNamespace(namespace)
+                    .withName(volume.getConfigMap().getName())
+                    .get())
+            .ifPresent(map -> files.putAll(map.getData()));
+      } else if (volume.getSecret() != null) {
+        Optional.ofNullable(
+                client
+                    .secrets()
+                    .inNamespace(namespace)
+                    .withName(volume.getSecret().getSecretName())
+                    .get())
+            .ifPresent(secret -> files.putAll(SecretData.texts(secret)));
+      }
+    }
+    return files;
+  }
+
+  /** Reports the pods that are ready, and those that run and will stay unready. */
+  private boolean reportStatus() {
+    boolean changes = false;
+    for (ServerProcess process : kafka.running.values()) {
+      Pod pod = Objects.requireNonNull(pods.get(process.pod));
+      boolean isReady = kafka.isReady(process);
+      if (isReady
+          ? !PodHealth.isReady(pod)
+          : kafka.lagging.contains(process.pod) && !PodHealth.runs(pod)) {
+        String status =
+            """
+            {"status":{"phase":"Running","hostIP":"%s","conditions":[{"type":"Ready","status":"%s"}],
+            "containerStatuses":[{"name":"%s","ready":%s,"restartCount":0,"image":"","imageID":"","state":{"running":{}}}]}}"""
+                .formatted(
+                    pod.getSpec().getNodeName().replace("node", NODE_ADDRESSES),
+                    isReady ? "True" : "False",
+                    pod.getSpec().getContainers().get(0).getName(),
+                    isReady);
+        pods.put(process.pod, client.resource(pod).subresource("status").patch(MERGE, status));
+        changes = true;
+      }
+    }
+    return changes;
+  }
+
+  /** Returns the names of the objects that the model watches. */
+  List<String> names() {
+    return Stream.<Map<String, ? extends HasMetadata>>of(sets, pods, services, claims)
+        .flatMap(objects -> objects.values().stream())
+        .map(object -> object.getKind() + " " + name(object))
+        .toList();
+  }
+
+  /** Frees the NodePorts, which all namespaces share. */
+  void close() {
+    services.values().stream()
+        .filter(service -> !"ClusterIP".equals(service.getSpec().getType()))
+        .forEach(service -> client.resource(service).delete());
+  }
+
+  private static String name(HasMetadata object) {
+    return object.getMetadata().getName();
+  }
+}

@@ -1,0 +1,228 @@
+package dev.slipway.it.simulation;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodePlan;
+import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.target.Deployment;
+import dev.slipway.dsl.NeedsKafka;
+import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
+import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.admin.TopicReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Sends the same requests to the model of Kafka and to a real cluster, and compares what can be
+ * read after each.
+ */
+@Tag("thorough")
+class ModelContractTest {
+  private static final String RETENTION = "log.retention.ms";
+  private static final Duration LIMIT = Until.LIMIT;
+
+  /** A cluster with three brokers, of which the last one can be stopped. */
+  private record Brokers(Admin admin, Runnable stop, Runnable start) {}
+
+  @Test
+  void behavesAsKraft() {
+    compare(Layout.DEDICATED, cluster("contract").kraft(1));
+  }
+
+  @Test
+  @Repeat
+  void behavesAsZooKeeper() {
+    compare(Layout.ZOOKEEPER, cluster("contract").zookeeper(1));
+  }
+
+  private static void compare(Layout layout, NeedsKafka quorum) {
+    ClusterSpec spec =
+        quorum.kafka(kafka -> kafka.brokers(3).setting(RETENTION, "86400000")).build();
+    try (Deployment kafka = EmbeddedTarget.create().deploy(spec);
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      Brokers real = new Brokers(admin, kafka.broker(2)::stop, kafka.broker(2)::start);
+      Brokers model = model(kafka.plan(), layout);
+      for (Map.Entry<String, Consumer<Brokers>> request : requests()) {
+        assertThat(outcome(request.getValue(), model))
+            .as(request.getKey())
+            .isEqualTo(outcome(request.getValue(), real));
+        List<Object> expected = read(model);
+        // Real brokers apply a change at different times.
+        assertThat(
+                Deadline.adaptive(Duration.ofSeconds(30))
+                    .poll(Duration.ofMillis(100), () -> read(real), expected::equals))
+            .as("after " + request.getKey())
+            .isEqualTo(expected);
+      }
+    }
+  }
+
+  private static List<Map.Entry<String, Consumer<Brokers>>> requests() {
+    return List.of(
+        request(
+            "create",
+            admin ->
+                admin.ensureTopics(
+                    List.of(topic("orders", 1, 3, Map.of("retention.ms", "5000000"))), LIMIT)),
+        request(
+            "too many replicas",
+            admin -> admin.ensureTopics(List.of(topic("large", 1, 4, Map.of())), LIMIT)),
+        request(
+            "grow",
+            admin ->
+                admin.ensureTopics(
+                    List.of(topic("orders", 2, 3, Map.of(KafkaModel.MINIMUM, "3"))), LIMIT)),
+        request(
+            "shrink", admin -> admin.ensureTopics(List.of(topic("orders", 1, 3, Map.of())), LIMIT)),
+        request(
+            "set for all",
+            admin -> admin.changeAll(Map.of(RETENTION, Optional.of("7000000")), LIMIT)),
+        request(
+            "set for one",
+            admin -> admin.change(1, Map.of("num.replica.fetchers", Optional.of("2")), LIMIT)),
+        request(
+            "delete of topic",
+            admin ->
+                admin.forgetTopicSettings(
+                    Map.of("orders", Set.of("retention.ms", KafkaModel.MINIMUM)), LIMIT)),
+        request(
+            "delete for all", admin -> admin.changeAll(Map.of(RETENTION, Optional.empty()), LIMIT)),
+        request(
+            "create another",
+            admin -> admin.ensureTopics(List.of(topic("moved", 1, 1, Map.of())), LIMIT)),
+        request(
+            "move",
+            admin ->
+                admin
+                    .replicas()
+                    .place(
+                        List.of(new PartitionReplicas("moved", 0, List.of(1, 0), 0)),
+                        LIMIT,
+                        left -> {})),
+        request(
+            "move to nowhere",
+            admin ->
+                admin
+                    .replicas()
+                    .place(
+                        List.of(new PartitionReplicas("moved", 0, List.of(7), 0)),
+                        LIMIT,
+                        left -> {})),
+        Map.entry("stop", brokers -> brokers.stop.run()),
+        request(
+            "create with a broker down",
+            admin -> admin.ensureTopics(List.of(topic("late", 1, 3, Map.of())), LIMIT)),
+        request(
+            "grow with a broker down",
+            admin -> admin.ensureTopics(List.of(topic("orders", 3, 3, Map.of())), LIMIT)),
+        Map.entry("start", brokers -> brokers.start.run()));
+  }
+
+  private static Map.Entry<String, Consumer<Brokers>> request(
+      String name, Consumer<ClusterAdmin> request) {
+    return Map.entry(name, brokers -> request.accept(new KafkaAdmin(brokers.admin)));
+  }
+
+  private static TopicPlan topic(
+      String name, int partitions, int replicas, Map<String, String> settings) {
+    return new TopicPlan(name, partitions, replicas, true, settings);
+  }
+
+  private static String outcome(Consumer<Brokers> request, Brokers brokers) {
+    try {
+      request.accept(brokers);
+      return "accepted";
+    } catch (IllegalStateException e) {
+      return e.getClass().getSimpleName();
+    }
+  }
+
+  /** Reads all that doesn't depend on where Kafka places replicas. */
+  private static List<Object> read(Brokers brokers) {
+    ClusterAdmin admin = new KafkaAdmin(brokers.admin);
+    Set<String> settings = Set.of("retention.ms", "cleanup.policy", KafkaModel.MINIMUM);
+    Map<String, TopicState> topics =
+        admin.topics(
+            Map.of("orders", settings, "large", settings, "moved", settings, "late", settings));
+    List<Object> state =
+        new ArrayList<>(
+            List.of(
+                admin.replicas().racks(),
+                topics,
+                admin.whyNotComplete(3),
+                admin.whyNotRestart(0).isPresent()));
+    state.add(admin.settings(List.of(RETENTION), List.of(0, 1)));
+    state.add(
+        admin
+            .settings(List.of("num.replica.fetchers"), List.of(1))
+            .getOrDefault(1, Map.of())
+            .values()
+            .stream()
+            .anyMatch(ClusterAdmin.SettingInForce::changed));
+    try {
+      for (TopicDescription topic : TopicReader.describe(brokers.admin, topics.keySet()).values()) {
+        for (TopicPartitionInfo partition : topic.partitions()) {
+          if (partition.replicas().size() > 1) {
+            state.add(
+                topic.name() + " " + partition.isr().stream().map(Node::id).sorted().toList());
+          }
+        }
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      state.add(e.toString());
+    }
+    return state;
+  }
+
+  /** Returns a model whose servers have the files of a plan. */
+  private static Brokers model(ClusterPlan plan, Layout layout) {
+    KafkaModel kafka = new KafkaModel();
+    Consumer<NodePlan> start =
+        node -> {
+          Map<String, String> files =
+              Map.of(
+                  node.name() + ".properties",
+                  node.config().whenKnown().orElseThrow().render(),
+                  node.name() + ".myid",
+                  Integer.toString(node.id()),
+                  "members",
+                  layout == Layout.ZOOKEEPER ? "" : Integer.toString(plan.voters().get(0).id()));
+          kafka.start(
+              new ServerProcess(node.name(), plan.spec().kafka().version(), files, () -> files));
+        };
+    plan.nodes().forEach(start);
+    Admin admin =
+        ModelAdmin.of(
+            kafka,
+            (name, writes, request) -> {
+              while (kafka.step()) {
+                // Time passes between two requests.
+              }
+              return request.apply(ModelAdmin.Outcome.RESPONSE);
+            });
+    return new Brokers(
+        admin, () -> kafka.stop(plan.broker(2).name()), () -> start.accept(plan.broker(2)));
+  }
+}

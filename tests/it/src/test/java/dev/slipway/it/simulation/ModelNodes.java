@@ -1,0 +1,265 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.topic.TopicSettingsLog;
+import dev.slipway.core.migration.MetadataInventory;
+import dev.slipway.core.migration.ZooKeeperMetadata;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.MigrationSpec.Phase;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.ControllerLook;
+import dev.slipway.core.probe.SecurityRequests;
+import dev.slipway.core.probe.ServerStatus;
+import dev.slipway.kubernetes.internal.session.NodeRequests;
+import dev.slipway.verify.internal.admin.KafkaAdmin;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import org.apache.kafka.common.acl.AclBinding;
+
+/** Responds to the requests of one caller to the nodes, from the models. */
+record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests {
+  private KafkaModel kafka() {
+    return simulation.kafka;
+  }
+
+  @Override
+  public ClusterAdmin admin(ListenerPlan listener) {
+    return new KafkaAdmin(
+        ModelAdmin.of(
+            kafka(),
+            (name, writes, request) ->
+                caller.toKafka(
+                    name,
+                    writes,
+                    outcome ->
+                        request.apply(
+                            kafka().brokers().stream()
+                                    .anyMatch(
+                                        broker ->
+                                            accepts(broker, listener.port(), listener)
+                                                && kafka().hasQuorum(broker))
+                                ? outcome
+                                : ModelAdmin.Outcome.LOST_REQUEST))));
+  }
+
+  private boolean accepts(ServerProcess broker, int port, ListenerPlan client) {
+    return kafka()
+        .listenerAt(broker, port)
+        .filter(name -> kafka().protocol(broker, name).equals(client.security().protocol()))
+        .isPresent();
+  }
+
+  @Override
+  public ControllerLook quorum(List<VoterPlan> expected, Duration limit) {
+    return simulation.read(
+        () -> {
+          List<Integer> ids = expected.stream().map(VoterPlan::id).toList();
+          OptionalInt leader = kafka().leadingController();
+          // Only the leader responds with the members, and only the expected ones get the request.
+          if (leader.isEmpty() || !ids.contains(leader.getAsInt())) {
+            return new ControllerLook(
+                OptionalInt.empty(), List.of(), List.of(), List.of(), Map.of());
+          }
+          Set<Integer> voters = kafka().voters;
+          return new ControllerLook(
+              leader,
+              voters.stream()
+                  .filter(
+                      id ->
+                          kafka().processes(one -> one.isController() && one.id() == id).isEmpty())
+                  .toList(),
+              ids.stream().filter(id -> !voters.contains(id)).toList(),
+              voters.stream().filter(id -> !ids.contains(id)).toList(),
+              Map.of());
+        });
+  }
+
+  @Override
+  public ServerStatus status(int server, Duration limit) throws IOException {
+    return simulation.read(
+        () -> {
+          ServerProcess process =
+              kafka().processes(one -> one.isZooKeeper() && one.id() == server).stream()
+                  .findFirst()
+                  .orElseThrow(ConnectException::new);
+          String mode =
+              kafka().leadingServer().equals(OptionalInt.of(server)) ? "leader" : "follower";
+          return new ServerStatus(
+              kafka().hasQuorum(process) ? "Mode: " + mode : "not currently serving");
+        });
+  }
+
+  @Override
+  public Map<Integer, Endpoint> advertised(int broker, int port) throws IOException {
+    return simulation.read(
+        () -> {
+          String listener =
+              kafka().listenerAt(broker(broker), port).orElseThrow(ConnectException::new);
+          Map<Integer, Endpoint> addresses = new TreeMap<>();
+          for (ServerProcess one : kafka().brokers()) {
+            Optional.ofNullable(kafka().listeners(one, "advertised.listeners").get(listener))
+                .ifPresent(address -> addresses.put(one.id(), Endpoint.parse(address)));
+          }
+          return addresses;
+        });
+  }
+
+  private ServerProcess broker(int id) throws IOException {
+    return kafka().broker(id).orElseThrow(ConnectException::new);
+  }
+
+  @Override
+  public OptionalInt brokerAt(Endpoint address, ListenerPlan listener, int expected, Duration limit)
+      throws IOException {
+    return simulation.read(
+        () -> {
+          if (simulation.kubernetes.route(address).isEmpty()) {
+            simulation.refusedConnections++;
+          }
+          KubernetesModel.PodPort end =
+              simulation.kubernetes.route(address).orElseThrow(ConnectException::new);
+          ServerProcess broker =
+              Optional.ofNullable(kafka().running.get(end.pod()))
+                  .orElseThrow(ConnectException::new);
+          String name = kafka().listenerAt(broker, end.port()).orElseThrow(ConnectException::new);
+          if (!accepts(broker, end.port(), listener)) {
+            throw new EOFException("another protocol");
+          }
+          if (!kafka().isTrusted(broker, name, address.host())) {
+            throw new SSLHandshakeException("no subject alternative name " + address.host());
+          }
+          return OptionalInt.of(broker.id());
+        });
+  }
+
+  @Override
+  public BrokerSecurity security(int id, ListenerPlan listener, ListenerSecurity client) {
+    return new BrokerSecurity() {
+      private ServerProcess connect() throws IOException {
+        if (!accepts(broker(id), listener.port(), listener)) {
+          throw new ConnectException(listener.kafkaName());
+        }
+        return broker(id);
+      }
+
+      @Override
+      public X509Certificate certificate() throws IOException {
+        return simulation.read(
+            () ->
+                kafka()
+                    .certificate(connect(), listener.kafkaName())
+                    .orElseThrow(() -> new SSLException("no certificate")));
+      }
+
+      @Override
+      public boolean authenticates() throws IOException {
+        String login = client.clientSettings().getOrDefault("sasl.jaas.config", "");
+        return simulation.read(
+            () -> {
+              connect();
+              return kafka().passwords.entrySet().stream()
+                  .anyMatch(
+                      user ->
+                          login.contains('"' + user.getKey() + '"')
+                              && login.contains('"' + user.getValue() + '"'));
+            });
+      }
+
+      @Override
+      public Optional<List<SecurityRequests.Acl>> acls() throws IOException {
+        return simulation.read(
+            () -> {
+              connect();
+              return Optional.of(kafka().acls.stream().map(ModelNodes::acl).toList());
+            });
+      }
+    };
+  }
+
+  private static SecurityRequests.Acl acl(AclBinding acl) {
+    return new SecurityRequests.Acl(
+        acl.pattern().resourceType().code(),
+        acl.pattern().name(),
+        acl.pattern().patternType().code(),
+        acl.entry().principal(),
+        acl.entry().host(),
+        acl.entry().operation().code(),
+        acl.entry().permissionType().code());
+  }
+
+  @Override
+  public TopicSettingsLog topicSettings() throws IOException {
+    throw new IOException("the model has no metadata log");
+  }
+
+  /** Returns stores that are always equal. Real servers show their differences in other tests. */
+  @Override
+  public Stores stores(ClusterPlan plan, Duration limit, boolean discardsDifferences) {
+    return new Stores() {
+      @Override
+      public ZooKeeperMetadata zookeeper() {
+        SortedMap<String, String> znodes = new TreeMap<>();
+        znodes.put("/cluster/id", "{\"id\":\"MkU3OEVBNTcwNTJENDM2Qg\"}");
+        znodes.put("/controller", "{\"brokerid\":0}");
+        simulation
+            .read(() -> kafka().brokers())
+            .forEach(broker -> znodes.put("/brokers/ids/" + broker.id(), "{}"));
+        return ModelAdmin.create(ZooKeeperMetadata.class, znodes);
+      }
+
+      @Override
+      public MetadataInventory awaitPhase() {
+        Phase phase = MigrationSpec.phaseOf(plan.spec()).orElseThrow();
+        simulation.change(
+            "end of phase " + phase,
+            () ->
+                simulation.require(
+                    kafka().isLedByKraft
+                        == (phase != Phase.CONTROLLERS && phase != Phase.CONTROLLER_REMOVAL),
+                    "phase " + phase + " is awaited, but can't be complete"));
+        return new MetadataInventory(Map.of());
+      }
+
+      @Override
+      public void awaitRollback() {}
+
+      @Override
+      public Optional<String> copyToZooKeeper() {
+        return Optional.empty();
+      }
+
+      @Override
+      public void returnToZooKeeper() {
+        caller.toKafka(
+            "returnToZooKeeper",
+            true,
+            outcome -> {
+              simulation.require(
+                  kafka().processes(ServerProcess::usesKraft).isEmpty(),
+                  "ZooKeeper is reset while KRaft nodes run");
+              kafka().isLedByKraft = false;
+              kafka().voters.clear();
+              kafka().features.clear();
+              return true;
+            });
+      }
+    };
+  }
+}

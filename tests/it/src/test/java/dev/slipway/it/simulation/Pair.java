@@ -1,0 +1,173 @@
+package dev.slipway.it.simulation;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+
+import dev.slipway.core.model.AclSpec;
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.KubernetesTarget;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** The kinds of changes, each with the specifications before and after it. */
+enum Pair {
+  CREATION(spec -> spec, spec -> spec),
+  MORE_BROKERS(spec -> spec, spec -> brokers(spec, 4)),
+  FEWER_BROKERS(spec -> brokers(spec, 4), spec -> spec),
+  MORE_QUORUM_NODES(spec -> spec, spec -> quorum(spec, 5), Layout.ZOOKEEPER, Layout.DEDICATED),
+  FEWER_QUORUM_NODES(spec -> quorum(spec, 5), spec -> spec, Layout.ZOOKEEPER, Layout.DEDICATED),
+  DYNAMIC_SETTINGS(
+      spec -> spec,
+      spec -> setting(setting(spec, "log.retention.ms", "7200000"), "num.replica.fetchers", "2")),
+  STATIC_SETTINGS(spec -> spec, spec -> setting(spec, "queued.max.requests", "400")),
+  SECRET_SETTINGS(spec -> spec, spec -> setting(spec, "reporter.password", "not-a-real-one")),
+  TOPICS(spec -> spec, Pair::otherTopics),
+  USERS(Pair::secured, spec -> otherUsers(secured(spec))),
+  TO_LOAD_BALANCERS(Pair::nodePorts, Pair::loadBalancers),
+  TO_NODE_PORTS(Pair::loadBalancers, Pair::nodePorts),
+  SECURED_TO_LOAD_BALANCERS(
+      spec -> secured(nodePorts(spec)), spec -> otherTopics(secured(loadBalancers(spec)))),
+  SECURING(spec -> spec, Pair::secured),
+  UPGRADE(spec -> version(spec, "3.8.1"), spec -> version(spec, "3.9.2")),
+  MIGRATION(spec -> spec, Pair::withKraft, Layout.ZOOKEEPER),
+  ROLLBACK(Pair::withKraft, spec -> spec, Layout.ZOOKEEPER),
+  DELETION(spec -> spec, spec -> spec),
+  TAKEOVER(ForeignRelease::adopted, ForeignRelease::adopted);
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  final UnaryOperator<ClusterSpec> before;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  final UnaryOperator<ClusterSpec> after;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  final List<Layout> layouts;
+
+  Pair(UnaryOperator<ClusterSpec> before, UnaryOperator<ClusterSpec> after, Layout... only) {
+    this.before = before;
+    this.after = after;
+    this.layouts = List.of(only.length == 0 ? Layout.values() : only);
+  }
+
+  /**
+   * Creates the cluster with which the change begins, and returns the change unless it is a
+   * deployment.
+   */
+  Optional<Consumer<Caller>> prepare(Simulation simulation, ClusterSpec base) {
+    KubernetesTarget target = new Caller(simulation).target;
+    if (this == TAKEOVER) {
+      ForeignRelease release = ForeignRelease.install(simulation, before.apply(base));
+      return Optional.of(caller -> release.takeOver(caller.options));
+    }
+    if (this == ROLLBACK) {
+      target.deploy(base).close();
+      target.holdBeforeFinalizing().deploy(before.apply(base)).close();
+    } else if (this != CREATION) {
+      target.deploy(before.apply(base)).close();
+    }
+    return this == DELETION
+        ? Optional.of(caller -> delete(caller.target, simulation.namespace))
+        : Optional.empty();
+  }
+
+  private static void delete(KubernetesTarget target, String namespace) {
+    try {
+      target.attach(Layout.CLUSTER, namespace).delete();
+    } catch (ApplyException e) {
+      // The state ConfigMap is deleted last.
+      if (e.code() != FailureCode.NOT_FOUND) {
+        throw e;
+      }
+    }
+  }
+
+  /** Checks whether this is a deployment that changes a cluster of Slipway. */
+  boolean changesDeployedCluster() {
+    return this != CREATION && this != DELETION && this != TAKEOVER;
+  }
+
+  /** Returns the layout with which every run tests this pair. The pairs take turns. */
+  Layout usualLayout() {
+    return layouts.get(List.of(values()).indexOf(this) % layouts.size());
+  }
+
+  boolean addsLoadBalancers() {
+    return this == TO_LOAD_BALANCERS || this == SECURED_TO_LOAD_BALANCERS;
+  }
+
+  private static ClusterSpec brokers(ClusterSpec spec, int brokers) {
+    return cluster(spec).kafka(kafka -> kafka.brokers(brokers)).build();
+  }
+
+  private static ClusterSpec quorum(ClusterSpec spec, int nodes) {
+    return spec.quorum() instanceof ZooKeeperSpec
+        ? cluster(spec).zookeeper(zookeeper -> zookeeper.servers(nodes)).build()
+        : cluster(spec).kraft(kraft -> kraft.controllers(nodes)).build();
+  }
+
+  static ClusterSpec setting(ClusterSpec spec, String name, String value) {
+    return cluster(spec).kafka(kafka -> kafka.setting(name, value)).build();
+  }
+
+  private static ClusterSpec version(ClusterSpec spec, String version) {
+    return cluster(spec).kafka(kafka -> kafka.version(version)).build();
+  }
+
+  private static ClusterSpec otherTopics(ClusterSpec spec) {
+    return cluster(spec)
+        .kafka(
+            kafka ->
+                kafka
+                    .topic("orders", topic -> topic.partitions(6).setting("retention.ms", "60000"))
+                    .topic("invoices", topic -> topic.partitions(2).replicas(3)))
+        .build();
+  }
+
+  private static ClusterSpec nodePorts(ClusterSpec spec) {
+    return cluster(spec).expose(nodePortPerBroker()).build();
+  }
+
+  private static ClusterSpec loadBalancers(ClusterSpec spec) {
+    return cluster(spec).expose(loadBalancerPerBroker()).build();
+  }
+
+  private static ClusterSpec secured(ClusterSpec spec) {
+    return cluster(spec)
+        .secured(
+            security ->
+                security
+                    .listener("client", Authentication.SCRAM_SHA_512)
+                    .user("billing", user -> user.produce("orders").consume("audit"))
+                    .user(
+                        "reports",
+                        user ->
+                            user.consume("orders")
+                                .acl(acl -> acl.topic("audit").deny(AclSpec.Operation.READ))))
+        .build();
+  }
+
+  private static ClusterSpec otherUsers(ClusterSpec spec) {
+    return cluster(spec)
+        .secured(
+            security ->
+                security
+                    .user(
+                        "billing",
+                        user -> user.produce("orders").producerByteRate(DataSize.of("1Mi")))
+                    .user("shipping", user -> user.consume("orders")))
+        .build();
+  }
+
+  private static ClusterSpec withKraft(ClusterSpec spec) {
+    return cluster(spec).kraft(kraft -> kraft.controllers(3).storage(persistent("1Gi"))).build();
+  }
+}

@@ -1,0 +1,278 @@
+package dev.slipway.it.simulation;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Runs generated cases of the simulation. {@code -Dsimulation.seeds=17,4} runs the cases with these
+ * seeds in place of the usual ones.
+ */
+@Tag("cluster")
+@Tag("part-simulation")
+class SimulationTest {
+  private static final int SEEDS = 15;
+  private static final int SEEDS_OF_RELEASE = 1_000;
+
+  @RegisterExtension
+  static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
+
+  private static final Cases CASES = new Cases(API::client);
+
+  @BeforeAll
+  static void createNodes() {
+    KubernetesModel.createNodes(API.client());
+  }
+
+  @TestFactory
+  Stream<DynamicTest> makesEachKindOfChange() {
+    return tests(
+        Cases.all().stream()
+            .filter(
+                one ->
+                    one.condition() == Condition.HEALTHY
+                        && one.layout() == one.pair().usualLayout()));
+  }
+
+  /** Runs the cases that have shown faults. */
+  @TestFactory
+  Stream<DynamicTest> keepsInvariantsInFormerFailures() {
+    return tests(
+        Stream.of(
+            new Case(Pair.TO_LOAD_BALANCERS, Layout.DEDICATED, Condition.NO_ADDRESSES, Fault.NONE),
+            new Case(
+                Pair.SECURED_TO_LOAD_BALANCERS,
+                Layout.ZOOKEEPER,
+                Condition.DEAD_ADDRESSES,
+                Fault.NONE),
+            new Case(Pair.MORE_BROKERS, Layout.DEDICATED, Condition.CHANGED_BY_HAND, Fault.NONE),
+            new Case(Pair.TO_NODE_PORTS, Layout.COMBINED, Condition.CHANGED_BY_HAND, Fault.NONE),
+            new Case(Pair.TOPICS, Layout.COMBINED, Condition.BROKER_LAGS, Fault.NONE),
+            new Case(Pair.DYNAMIC_SETTINGS, Layout.COMBINED, Condition.BROKER_DOWN, Fault.NONE),
+            new Case(Pair.USERS, Layout.ZOOKEEPER, Condition.BROKER_DOWN, Fault.NONE),
+            new Case(
+                Pair.TOPICS,
+                Layout.COMBINED,
+                Condition.HEALTHY,
+                new Fault(Fault.Kind.SECOND_CALLER, 1))));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> keepsInvariantsWithFaults() {
+    String chosen = System.getProperty("simulation.seeds", "");
+    return seeds(
+        chosen.isEmpty()
+            ? LongStream.range(0, SEEDS)
+            : Stream.of(chosen.split(",", -1)).mapToLong(Long::parseLong));
+  }
+
+  @TestFactory
+  @Repeat
+  Stream<DynamicTest> keepsInvariantsInEachCondition() {
+    return tests(Cases.all().stream());
+  }
+
+  @TestFactory
+  @Repeat
+  Stream<DynamicTest> keepsInvariantsWithMoreFaults() {
+    return seeds(LongStream.range(SEEDS, SEEDS_OF_RELEASE));
+  }
+
+  private static Stream<DynamicTest> tests(Stream<Case> cases) {
+    return cases.map(one -> dynamicTest(one.toString(), () -> CASES.run(one)));
+  }
+
+  private static Stream<DynamicTest> seeds(LongStream seeds) {
+    return seeds.mapToObj(seed -> dynamicTest("seed " + seed, () -> CASES.run(seed)));
+  }
+
+  @Test
+  void namesWhatIsNotCompared() {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      KubernetesTarget target = new Caller(simulation).target;
+      ClusterSpec spec = Layout.COMBINED.spec(simulation.namespace);
+      target.deploy(spec).close();
+      assertThat(target.diff(spec).summary().notCompared()).isEmpty();
+
+      Condition.BROKER_LAGS.begin(simulation, Layout.COMBINED);
+      Changes changes = target.diff(spec);
+      assertThat(changes.summary().notCompared())
+          .singleElement()
+          .asString()
+          .contains("shop-broker-1");
+      assertThat(changes.toString()).contains("not compared: ").doesNotContain("nothing to change");
+      assertThat(changes.toHtml()).doesNotContain("Nothing to change");
+
+      simulation.change(
+          "all brokers stop",
+          () ->
+              IntStream.range(0, 3)
+                  .forEach(
+                      id -> {
+                        simulation.kubernetes.pending.add("shop-broker-" + id);
+                        simulation.kubernetes.removePod("shop-broker-" + id);
+                      }));
+      simulation.settle();
+      assertThatThrownBy(() -> target.deployApproved(spec, changes.summary().approval()))
+          .hasMessageContaining("not compared: topics, settings and users")
+          .isInstanceOfSatisfying(
+              ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.NOT_APPROVED));
+    }
+  }
+
+  @Test
+  void deletesEarlySettingsThatNextSpecificationLacks() throws Exception {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      ClusterSpec spec =
+          Pair.TO_LOAD_BALANCERS.before.apply(Layout.COMBINED.spec(simulation.namespace));
+      new Caller(simulation).target.deploy(spec).close();
+      ClusterState before = ClusterState.of(simulation);
+      Condition.NO_ADDRESSES.begin(simulation, Layout.COMBINED);
+      ClusterSpec other =
+          cluster(Pair.TO_LOAD_BALANCERS.after.apply(spec))
+              .kafka(
+                  kafka ->
+                      kafka
+                          .setting("num.replica.fetchers", "2")
+                          .topic(
+                              "audit",
+                              topic ->
+                                  topic
+                                      .partitions(1)
+                                      .setting("retention.ms", "-1")
+                                      .setting("retention.bytes", "1000000"))
+                          .topic("invoices", topic -> topic.setting("cleanup.policy", "compact")))
+              .build();
+
+      Caller waiting = new Caller(simulation);
+      Future<?> call = waiting.begin(target -> target.deploy(other).close());
+      Until.met(() -> ClusterState.of(simulation).topics().containsKey("invoices"));
+      simulation.change("the caller is killed", waiting::kill);
+      call.cancel(true);
+      simulation.expireLease();
+      assertThat(ClusterState.of(simulation).settings()).containsKey("num.replica.fetchers");
+
+      KubernetesTarget target = new Caller(simulation).target;
+      assertThat(target.diff(spec).toString())
+          .contains("retention.bytes 1000000 → none", "delete num.replica.fetchers (before: 2)");
+      target.deploy(spec).close();
+      ClusterState after = ClusterState.of(simulation);
+      assertThat(after.topics().remove("invoices")).containsEntry("cleanup.policy", "compact");
+      assertThat(after).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void keepsOldAddressesWithKraftOrRefuses() {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      KubernetesTarget target =
+          new Caller(simulation).target.keepOldListenersFor(Duration.ofMillis(200));
+      ClusterSpec base = Layout.COMBINED.spec(simulation.namespace);
+      List<Endpoint> old;
+      try (KubernetesDeployment first = target.deploy(Pair.TO_LOAD_BALANCERS.before.apply(base))) {
+        old =
+            Stream.of(first.bootstrapServers("external").split(",", -1))
+                .map(Endpoint::parse)
+                .toList();
+      }
+
+      assertThatThrownBy(() -> target.deploy(base))
+          .isInstanceOfSatisfying(
+              ApplyException.class,
+              e -> assertThat(e.code()).isEqualTo(FailureCode.UNSUPPORTED_CHANGE));
+
+      List<Optional<String>> whileKept = new ArrayList<>();
+      target
+          .progress(
+              event -> {
+                if (event.message().startsWith("old listeners and ports stay open")) {
+                  old.forEach(
+                      address ->
+                          whileKept.add(simulation.read(() -> simulation.listenerAt(address))));
+                }
+              })
+          .deploy(Pair.TO_LOAD_BALANCERS.after.apply(base))
+          .close();
+      assertThat(whileKept).hasSize(3).containsOnly(Optional.of("EXTERNAL"));
+      assertThat(simulation.listenerAt(old.get(0))).isEmpty();
+    }
+  }
+
+  @Test
+  void stopsAfterFirstRestartIfNewListenerIsUnreachable() throws Exception {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      ClusterSpec base = Layout.COMBINED.spec(simulation.namespace);
+      new Caller(simulation).target.deploy(Pair.TO_LOAD_BALANCERS.before.apply(base)).close();
+      Condition.DEAD_ADDRESSES.begin(simulation, Layout.COMBINED);
+
+      Future<Optional<RuntimeException>> call =
+          new Caller(simulation)
+              .begin(
+                  target ->
+                      target
+                          .deploy(cluster(base).expose("partners", loadBalancerPerBroker()).build())
+                          .close());
+      Until.met(() -> call.isDone() || simulation.read(() -> simulation.refusedConnections > 3));
+
+      assertThat(simulation.read(() -> simulation.kubernetes.restarted.size())).isEqualTo(1);
+      Condition.end(simulation);
+      assertThat(call.get()).isEmpty();
+    }
+  }
+
+  @Test
+  void maintainsAfterDeployment() throws Exception {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      ClusterSpec spec = Layout.COMBINED.spec(simulation.namespace);
+      new Caller(simulation).target.deploy(spec).close();
+      Condition.BROKER_DOWN.begin(simulation, Layout.COMBINED);
+      Caller deploying = new Caller(simulation);
+      Future<Optional<RuntimeException>> deployment =
+          deploying.begin(target -> target.deploy(spec).close());
+      Until.met(() -> deploying.writes.size() > 1);
+
+      AtomicBoolean hasWaited = new AtomicBoolean();
+      Changes changes =
+          new Caller(simulation)
+              .target
+              .progress(
+                  event -> {
+                    hasWaited.compareAndSet(false, event.phase().equals("lease"));
+                    Condition.end(simulation);
+                  })
+              .maintain(Layout.CLUSTER, simulation.namespace);
+
+      assertThat(hasWaited).isTrue();
+      assertThat(changes.isEmpty()).isTrue();
+      assertThat(deployment.get()).isEmpty();
+    }
+  }
+}

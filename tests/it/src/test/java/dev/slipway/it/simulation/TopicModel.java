@@ -1,0 +1,75 @@
+package dev.slipway.it.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A topic in the model of Kafka. */
+final class TopicModel {
+  final List<Partition> partitions = new ArrayList<>();
+  final Map<String, String> settings = new TreeMap<>();
+
+  /** A partition. During a reassignment, it has the former replicas and those of the target. */
+  static final class Partition {
+    final List<Integer> replicas = new ArrayList<>();
+    final Set<Integer> inSync = new TreeSet<>();
+    final List<Integer> target = new ArrayList<>();
+    final List<Integer> adding = new ArrayList<>();
+    int leader = -1;
+
+    void reassign(List<Integer> brokers) {
+      replicas.removeAll(adding);
+      adding.clear();
+      brokers.stream().filter(broker -> !replicas.contains(broker)).forEach(adding::add);
+      target.clear();
+      target.addAll(brokers);
+      replicas.removeAll(brokers);
+      replicas.addAll(0, brokers);
+      inSync.retainAll(replicas);
+    }
+
+    List<Integer> removing() {
+      return replicas.stream().filter(broker -> !target.contains(broker)).toList();
+    }
+
+    /** Removes a broker that stops from the replicas in sync, unless it is the last one. */
+    void lose(int broker) {
+      if (leader == broker) {
+        leader = -1;
+      }
+      if (inSync.size() > 1) {
+        inSync.remove(broker);
+        elect(inSync);
+      }
+    }
+
+    /** Lets replicas on these brokers catch up, and returns whether anything has changed. */
+    boolean catchUp(Set<Integer> brokers) {
+      boolean changes = elect(brokers);
+      if (leader >= 0) {
+        changes |= inSync.addAll(replicas.stream().filter(brokers::contains).toList());
+      }
+      if (!target.isEmpty() && inSync.containsAll(target)) {
+        replicas.retainAll(target);
+        inSync.retainAll(target);
+        target.clear();
+        adding.clear();
+        leader = inSync.contains(leader) ? leader : replicas.get(0);
+        return true;
+      }
+      return changes;
+    }
+
+    private boolean elect(Set<Integer> among) {
+      if (leader >= 0) {
+        return false;
+      }
+      leader =
+          replicas.stream().filter(inSync::contains).filter(among::contains).findFirst().orElse(-1);
+      return leader >= 0;
+    }
+  }
+}
