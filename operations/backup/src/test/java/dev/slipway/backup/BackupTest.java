@@ -217,6 +217,7 @@ class BackupTest {
 
   /** Tests it with the clients of Kafka 4.3, in a separate JVM. */
   @Test
+  @Repeat
   void includesGroupAndClientMetricsSettings(@TempDir Path another) throws Exception {
     Path clients = another.resolve("kafka-clients.jar");
     try (InputStream nested = new NestedJars("4.3.1").open("kafka-clients-4.3.1.jar")) {

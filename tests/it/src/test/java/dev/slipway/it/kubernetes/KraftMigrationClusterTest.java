@@ -57,6 +57,7 @@ class KraftMigrationClusterTest {
   }
 
   @Test
+  @Repeat
   void reachesKafka4InThreeDeployments() throws Exception {
     ClusterSpec zookeeper = withZooKeeper("to-kraft", 1, 2);
     ClusterSpec kraft = cluster(zookeeper).kraft(1).build();
