@@ -148,6 +148,11 @@ class ReviewTest {
   }
 
   @Test
+  void leavesRisksOfMigrationToItsStages() {
+    assertThat(risks(DEPLOYED, cluster(DEPLOYED).kraft(3).build())).isEmpty();
+  }
+
+  @Test
   void findsSecurityThatIsLeftOut() {
     List<Risk> risks = risks(SECURED, cluster("shop").kraft().kafka(3).build());
 

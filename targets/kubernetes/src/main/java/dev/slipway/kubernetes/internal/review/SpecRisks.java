@@ -46,12 +46,15 @@ public final class SpecRisks {
     SpecRisks all = new SpecRisks(deployed, next);
     all.listeners();
     all.security();
-    all.risks.addAll(
-        DeltaRisks.of(
-            Stream.concat(
-                    inKafka.stream(),
-                    new SpecChanges(deployed.spec(), next.spec(), json).deltas().stream())
-                .toList()));
+    List<Delta> options =
+        new ArrayList<>(new SpecChanges(deployed.spec(), next.spec(), json).deltas());
+    if (deployed.spec().quorum().getClass() != next.spec().quorum().getClass()) {
+      // A migration copies the metadata, and has risks of its own.
+      options.removeIf(
+          option ->
+              option.path().startsWith("quorum.") && !option.path().startsWith("quorum.exposure."));
+    }
+    all.risks.addAll(DeltaRisks.of(Stream.concat(inKafka.stream(), options.stream()).toList()));
     return all.risks;
   }
 
