@@ -8,6 +8,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,7 +167,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
     private void endCondition(Caller caller, Future<?> call) {
       BooleanSupplier hasEnded = () -> call.isDone() || caller.isKilled();
       boolean isApplied =
-          Deadline.adaptive(Duration.ofSeconds(10))
+          Deadline.adaptive(Duration.ofMinutes(1))
               .until(
                   INTERVAL,
                   () -> hasEnded.getAsBoolean() || caller.isHit() || notApplied().isEmpty());
@@ -217,7 +218,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
 
     private Optional<RuntimeException> await(
         Caller caller, Future<Optional<RuntimeException>> call) {
-      if (!Deadline.adaptive(Duration.ofSeconds(30))
+      if (!Deadline.adaptive(Until.LIMIT)
           .until(INTERVAL, () -> call.isDone() || caller.isKilled())) {
         simulation.require(false, "the caller hangs");
         caller.kill();

@@ -55,7 +55,7 @@ final class Cases {
                 Fault.Kind.LOST_REQUEST,
                 Fault.Kind.LOST_RESPONSE));
     // A second caller would wait for the condition, too.
-    if (!one.condition().blocks() && one.pair().changesDeployedCluster()) {
+    if (!one.condition().blocks() && one.pair().permitsSecondCaller()) {
       kinds.addAll(Collections.nCopies(2, Fault.Kind.SECOND_CALLER));
     }
     run(

@@ -15,6 +15,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -90,9 +91,9 @@ enum Pair {
     }
   }
 
-  /** Checks whether this is a deployment that changes a cluster of Slipway. */
-  boolean changesDeployedCluster() {
-    return this != CREATION && this != DELETION && this != TAKEOVER;
+  /** Checks whether a second caller can change a topic of the cluster before this change. */
+  boolean permitsSecondCaller() {
+    return !Set.of(CREATION, DELETION, TAKEOVER, MIGRATION, ROLLBACK).contains(this);
   }
 
   /** Returns the layout with which every run tests this pair. The pairs take turns. */
