@@ -86,6 +86,17 @@
         <version>3.14.1</version>
         <configuration>
           <parameters>true</parameters>
+          <!-- For the annotation Repeat, whose module would bring another version of JUnit. -->
+          <skipMain>true</skipMain>
+          <compileSourceRoots>
+            <root>${project.build.testSourceDirectory}</root>
+            <root>@project.basedir@/../support/src/main/java</root>
+          </compileSourceRoots>
+          <testIncludes>
+            <include>dev/slipway/junit5/**/*.java</include>
+            <include>dev/slipway/testing/Repeat.java</include>
+            <include>dev/slipway/testing/TestGroup.java</include>
+          </testIncludes>
         </configuration>
       </plugin>
       <plugin>
@@ -94,6 +105,10 @@
         <version>3.5.4</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Without this property, the repeats would run. -->
+          <systemPropertyVariables>
+            <groups>thorough</groups>
+          </systemPropertyVariables>
           <!-- What these two show doesn't depend on JUnit. -->
           <test>*Test,!ClassLoadersTest,!TargetSelectorTest</test>
         </configuration>

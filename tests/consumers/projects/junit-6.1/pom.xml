@@ -84,6 +84,19 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
+        <configuration>
+          <!-- For the annotation Repeat, whose module would bring another version of JUnit. -->
+          <skipMain>true</skipMain>
+          <compileSourceRoots>
+            <root>${project.build.testSourceDirectory}</root>
+            <root>@project.basedir@/../support/src/main/java</root>
+          </compileSourceRoots>
+          <testIncludes>
+            <include>dev/slipway/junit5/**/*.java</include>
+            <include>dev/slipway/testing/Repeat.java</include>
+            <include>dev/slipway/testing/TestGroup.java</include>
+          </testIncludes>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -91,6 +104,10 @@
         <version>3.5.4</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Without this property, the repeats would run. -->
+          <systemPropertyVariables>
+            <groups>thorough</groups>
+          </systemPropertyVariables>
           <!-- What these two show doesn't depend on JUnit. -->
           <test>*Test,!ClassLoadersTest,!TargetSelectorTest</test>
         </configuration>
