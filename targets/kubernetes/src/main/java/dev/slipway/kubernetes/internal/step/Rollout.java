@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
@@ -115,9 +114,7 @@ public final class Rollout implements AutoCloseable {
                             nodes.nodes().stream()
                                     .filter(node -> difference.isReady(node.name()))
                                     .count()
-                                >= (nodes.roles().stream().allMatch(NodeRole.BROKER::equals)
-                                    ? 1
-                                    : nodes.replicas() / 2 + 1)));
+                                >= nodes.fewest()));
   }
 
   /** Begins a step, if the Lease is still held. */
