@@ -427,8 +427,8 @@
             <configuration>
               <excludedGroups>!cluster &amp; !mesh,hosts-file</excludedGroups>
               <forkCount>1</forkCount>
-              <!-- By default, the JDK keeps 20,480 TLS sessions, one for each forwarded connection. -->
-              <argLine>${surefire.argLine} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
+              <!-- This JVM runs long enough for the second compiler. By default, the JDK keeps 20,480 TLS sessions, one for each forwarded connection. -->
+              <argLine>-XX:+UseSerialGC -Xmn512m -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
               <properties>
                 <configurationParameters>
                   junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation

@@ -13,8 +13,9 @@ import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.stream.Dialer;
 import dev.slipway.verify.KafkaClients;
-import dev.slipway.verify.existing.ClusterDescription;
-import dev.slipway.verify.existing.ExistingCluster;
+import dev.slipway.verify.internal.existing.Omissions;
+import dev.slipway.verify.internal.existing.Responses;
+import dev.slipway.verify.internal.existing.TopicSpecs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,12 +98,16 @@ record RunningKafka(
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new NotReadyException(
-          FailureCode.INTERRUPTED,
-          brokers.place() + ": reading was interrupted; nothing was changed",
-          List.of(),
-          e);
+      throw interrupted(e);
     }
+  }
+
+  private static NotReadyException interrupted(InterruptedException e) {
+    return new NotReadyException(
+        FailureCode.INTERRUPTED,
+        "reading the brokers of the release was interrupted; nothing was changed",
+        List.of(),
+        e);
   }
 
   private static RunningKafka read(
@@ -142,10 +147,12 @@ record RunningKafka(
                           .get("kraft.version"))
                   .filter(level -> level.maxVersionLevel() > 0)
                   .isPresent();
-      ClusterDescription description = ExistingCluster.of(client).read();
-      description.omissions().stream()
-          .filter(omission -> omission.contains("topics") || omission.contains("partitions"))
-          .forEach(findings::omit);
+      Responses responses = new Responses(RunningKafka::interrupted);
+      Omissions omissions = new Omissions();
+      List<TopicSpec> topics =
+          new TopicSpecs(admin, responses, omissions).read(admin.listTopics().names().get());
+      responses.failures().forEach(findings::omit);
+      omissions.lines().forEach(findings::omit);
       return new RunningKafka(
           admin.describeCluster().clusterId().get(),
           ids,
@@ -153,7 +160,7 @@ record RunningKafka(
           voters,
           isDynamic,
           replicas(admin, findings),
-          description.spec().kafka().topics());
+          topics);
     } finally {
       admin.close(Duration.ZERO);
     }

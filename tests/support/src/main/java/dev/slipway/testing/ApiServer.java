@@ -84,6 +84,7 @@ final class ApiServer implements AutoCloseable {
           "--service-account-signing-key-file=" + key,
           "--service-cluster-ip-range=10.96.0.0/12",
           "--authorization-mode=RBAC",
+          "--enable-priority-and-fairness=false",
           "--token-auth-file=" + tokens,
           "--disable-admission-plugins=ServiceAccount");
       server.awaitReady();

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param before the present value; empty if there is none
  * @param after the planned value; empty if the present one is removed
  */
-public record Delta(Subject subject, String path, Optional<String> before, Optional<String> after) {
+public record Delta(
+    Subject subject, String path, Optional<String> before, Optional<String> after, Reason reason) {
   /** Creates a delta; null stands for no value. */
   public static Delta of(
       Subject subject, String path, @Nullable Object before, @Nullable Object after) {
@@ -24,7 +25,18 @@ public record Delta(Subject subject, String path, Optional<String> before, Optio
         subject,
         path,
         Optional.ofNullable(before).map(String::valueOf),
-        Optional.ofNullable(after).map(String::valueOf));
+        Optional.ofNullable(after).map(String::valueOf),
+        Reason.DIFFERS);
+  }
+
+  /** Creates a delta of a whole subject. */
+  public static Delta of(Subject subject, Reason reason) {
+    return new Delta(subject, "", Optional.empty(), Optional.empty(), reason);
+  }
+
+  /** Returns a copy with another reason. */
+  public Delta with(Reason other) {
+    return new Delta(subject, path, before, after, other);
   }
 
   /** Returns a delta for each path with different values, in the order of the paths. */

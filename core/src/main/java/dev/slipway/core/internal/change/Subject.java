@@ -4,7 +4,7 @@ import dev.slipway.core.plan.AclPlan;
 
 /** The part of a cluster that a {@link Delta} changes. */
 public sealed interface Subject {
-  /** Returns the name of the topic, the principal or the entity; empty for other subjects. */
+  /** Returns the name of the subject; empty if a cluster has only one of its kind. */
   default String name() {
     return "";
   }
@@ -37,4 +37,12 @@ public sealed interface Subject {
 
   /** The quotas of a principal or of another entity. The path of a delta is the name of a quota. */
   record Quotas(String name) implements Subject {}
+
+  /**
+   * A Kubernetes object, named with its kind and namespace. The path of a delta is that of a field.
+   */
+  record KubernetesObject(String name) implements Subject {}
+
+  /** The pod of a node, which restarts. */
+  record Node(String name) implements Subject {}
 }

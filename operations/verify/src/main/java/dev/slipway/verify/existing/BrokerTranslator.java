@@ -9,6 +9,7 @@ import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.verify.existing.ClusterDescription.Broker;
+import dev.slipway.verify.internal.existing.Omissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

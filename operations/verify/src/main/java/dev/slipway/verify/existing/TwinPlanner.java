@@ -20,6 +20,7 @@ import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.verify.internal.existing.Omissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.UserPlan;
+import dev.slipway.verify.internal.existing.Omissions;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;

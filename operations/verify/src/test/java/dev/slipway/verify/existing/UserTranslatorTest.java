@@ -11,6 +11,7 @@ import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.Severity;
+import dev.slipway.verify.internal.existing.Omissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

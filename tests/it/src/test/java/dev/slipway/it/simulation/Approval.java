@@ -67,9 +67,9 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
 
   private void checkFields(String topic, Map<String, String> former, Map<String, String> now) {
     for (String field : JsonLeaves.differing(former, now)) {
-      // An interrupted deployment has stored its static settings, so only the restarts are left.
+      // Brokers don't report a secret, so after an interruption only its restarts are known.
       if (field.contains("throttled")
-          || (field.matches("(queued|reporter).*")
+          || (field.startsWith("reporter")
               && diff.summary().specification().isEmpty()
               && diff.summary().restarts() > 0)) {
         continue;

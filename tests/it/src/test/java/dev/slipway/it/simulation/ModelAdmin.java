@@ -395,6 +395,7 @@ final class ModelAdmin {
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG, kafka.dynamic(resource.name()));
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, kafka.dynamic(""));
       sources.put(ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, broker(resource).file);
+      sources.put(ConfigEntry.ConfigSource.DEFAULT_CONFIG, Map.of("queued.max.requests", "500"));
     }
     Map<String, List<ConfigEntry.ConfigSynonym>> synonyms = new TreeMap<>();
     sources.forEach(

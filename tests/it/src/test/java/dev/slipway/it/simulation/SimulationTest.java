@@ -13,15 +13,18 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -39,8 +42,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cluster")
 @Tag("part-simulation")
 class SimulationTest {
-  private static final int SEEDS = 15;
-  private static final int SEEDS_OF_RELEASE = 1_000;
+  private static final int SEEDS = 100;
+  private static final int SEEDS_OF_RELEASE = 1_200;
 
   @RegisterExtension
   static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
@@ -145,6 +148,33 @@ class SimulationTest {
           .hasMessageContaining("not compared: topics, settings and users")
           .isInstanceOfSatisfying(
               ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.NOT_APPROVED));
+    }
+  }
+
+  @Test
+  void refusesFirstDeploymentWithOtherPatch() {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      ClusterSpec spec = Layout.COMBINED.spec(simulation.namespace);
+      Function<String, KubernetesTarget> patching =
+          team ->
+              new Caller(simulation)
+                  .target.patched(
+                      Patches.none()
+                          .patch(
+                              StatefulSet.class,
+                              "shop-broker",
+                              set ->
+                                  set.edit()
+                                      .editMetadata()
+                                      .addToLabels("team", team)
+                                      .endMetadata()
+                                      .build()));
+      String approval = patching.apply("a").diff(spec).summary().approval();
+
+      assertThatThrownBy(() -> patching.apply("b").deployApproved(spec, approval))
+          .isInstanceOfSatisfying(
+              ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.NOT_APPROVED));
+      patching.apply("a").deployApproved(spec, approval).close();
     }
   }
 
@@ -257,7 +287,7 @@ class SimulationTest {
       Caller deploying = new Caller(simulation);
       Future<Optional<RuntimeException>> deployment =
           deploying.begin(target -> target.deploy(spec).close());
-      Until.met(() -> deploying.writes.size() > 1);
+      Until.met(() -> simulation.read(() -> !deploying.writes.isEmpty()));
 
       AtomicBoolean hasWaited = new AtomicBoolean();
       Changes changes =

@@ -5,9 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.slipway.core.facts.PortRange;
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
@@ -48,9 +49,6 @@ import java.util.stream.Stream;
  * differ.
  */
 public final class Applier {
-  /** The reason of a change that creates an object while the former one is still being deleted. */
-  public static final String TERMINATING = "it is being deleted";
-
   private static final int DIGEST_CHARACTERS = 16;
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
 
@@ -79,7 +77,7 @@ public final class Applier {
    * Returns the necessary changes, by the object to apply. Objects without a difference are left
    * out.
    */
-  public Map<HasMetadata, Change> changes(
+  public Map<HasMetadata, ObjectChange> changes(
       Collection<HasMetadata> wanted, ExistingObjects observed) {
     List<HasMetadata> digested = wanted.stream().map(this::digested).toList();
     List<Optional<HasMetadata>> there =
@@ -87,7 +85,7 @@ public final class Applier {
             digested.stream()
                 .<Supplier<Optional<HasMetadata>>>map(object -> () -> find(object, observed))
                 .toList());
-    Map<HasMetadata, Change> changes = new LinkedHashMap<>();
+    Map<HasMetadata, ObjectChange> changes = new LinkedHashMap<>();
     for (int i = 0; i < digested.size(); i++) {
       HasMetadata object = digested.get(i);
       change(object, there.get(i)).ifPresent(change -> changes.put(object, change));
@@ -103,31 +101,27 @@ public final class Applier {
     return observed.like(wanted).or(() -> Optional.ofNullable(client.resource(wanted).get()));
   }
 
-  private Optional<Change> change(HasMetadata wanted, Optional<HasMetadata> there) {
-    String named = Ownership.named(wanted);
+  private Optional<ObjectChange> change(HasMetadata wanted, Optional<HasMetadata> there) {
     if (there.isEmpty()) {
-      return Optional.of(new Change(Action.CREATE, named, "it does not exist"));
+      return Optional.of(ObjectChange.of(wanted, Reason.MISSING));
     }
     if (!Ownership.sameOwner(wanted, there.get())) {
-      return Optional.of(
-          new Change(Action.REFUSE, named, "it exists and does not belong to this cluster"));
+      return Optional.of(ObjectChange.of(wanted, Reason.FOREIGN));
     }
-    if (there.get().getMetadata().getDeletionTimestamp() != null) {
-      return Optional.of(new Change(Action.CREATE, named, TERMINATING));
+    if (there.get().isMarkedForDeletion()) {
+      return Optional.of(ObjectChange.of(wanted, Reason.TERMINATING));
     }
     String before = annotation(there.get());
+    if (before.isEmpty()) {
+      return Optional.of(ObjectChange.of(wanted, Reason.NOT_APPLIED));
+    }
     if (!annotation(wanted).equals(before)) {
       return Optional.of(
-          new Change(
-              Action.PATCH,
-              named,
-              before.isEmpty()
-                  ? "it was not applied by Slipway"
-                  : new ChangedFields(client.getKubernetesSerialization())
-                      .describe(wanted, there.get())));
+          new ChangedFields(client.getKubernetesSerialization()).of(wanted, there.get()));
     }
     return FieldComparison.firstDifference(tree(SecretData.asStored(wanted)), tree(there.get()))
-        .map(path -> new Change(Action.PATCH, named, path + " was changed outside Slipway"));
+        .map(path -> Delta.of(ObjectChange.subject(wanted), path, null, null))
+        .map(field -> new ObjectChange(List.of(field.with(Reason.CHANGED_OUTSIDE))));
   }
 
   /**
@@ -140,7 +134,7 @@ public final class Applier {
    *
    * @throws ApplyException with all refusals
    */
-  public void dryRun(Map<HasMetadata, Change> changes) {
+  public void dryRun(Map<HasMetadata, ObjectChange> changes) {
     requireNone(
         Stream.concat(
             texts(refused(changes)),
@@ -154,7 +148,7 @@ public final class Applier {
    * namespaces exist, and before anything else is applied. After a refusal the empty namespaces
    * remain, and the next deployment uses them.
    */
-  public void rehearseInCreatedNamespaces(Map<HasMetadata, Change> changes) {
+  public void rehearseInCreatedNamespaces(Map<HasMetadata, ObjectChange> changes) {
     Set<String> created = createdNamespaces(changes);
     requireNone(
         texts(refused(changes, object -> created.contains(object.getMetadata().getNamespace()))),
@@ -191,17 +185,18 @@ public final class Applier {
    * Returns the refusals of a dry run, by object. Objects whose namespace doesn't exist yet are
    * left out.
    */
-  public Map<HasMetadata, KubernetesClientException> refused(Map<HasMetadata, Change> changes) {
+  public Map<HasMetadata, KubernetesClientException> refused(
+      Map<HasMetadata, ObjectChange> changes) {
     Set<String> created = createdNamespaces(changes);
     return refused(changes, object -> !created.contains(object.getMetadata().getNamespace()));
   }
 
   private Map<HasMetadata, KubernetesClientException> refused(
-      Map<HasMetadata, Change> changes, Predicate<HasMetadata> which) {
+      Map<HasMetadata, ObjectChange> changes, Predicate<HasMetadata> which) {
     List<HasMetadata> tried =
         changes.entrySet().stream()
             .filter(change -> change.getValue().action() != Action.REFUSE)
-            .filter(change -> !change.getValue().why().equals(TERMINATING))
+            .filter(change -> !change.getValue().has(Reason.TERMINATING))
             .map(Map.Entry::getKey)
             .filter(which)
             .toList();
@@ -219,7 +214,7 @@ public final class Applier {
     return refused;
   }
 
-  private static Set<String> createdNamespaces(Map<HasMetadata, Change> changes) {
+  private static Set<String> createdNamespaces(Map<HasMetadata, ObjectChange> changes) {
     return changes.entrySet().stream()
         .filter(change -> change.getKey() instanceof Namespace)
         .filter(change -> change.getValue().action() == Action.CREATE)

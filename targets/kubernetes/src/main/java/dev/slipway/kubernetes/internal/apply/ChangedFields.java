@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Reason;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.PatchRecord;
@@ -25,8 +27,8 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -37,11 +39,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the fields in which a manifest differs from the existing object, with both values and
+ * Finds the fields in which a manifest differs from the existing object, with both values and
  * without secrets.
  */
 record ChangedFields(KubernetesSerialization serialization) {
-  private static final int MOST = 12;
+
   private static final ObjectReader KEYS = new ObjectMapper().reader();
 
   /**
@@ -64,7 +66,7 @@ record ChangedFields(KubernetesSerialization serialization) {
                   .collect(Collectors.joining("|"))
               + ")]|spec\\.volumeClaimTemplates.*(status\\.phase|volumeMode|creationTimestamp)");
 
-  String describe(HasMetadata wanted, HasMetadata there) {
+  ObjectChange of(HasMetadata wanted, HasMetadata there) {
     JsonNode existing = serialization.convertValue(there, JsonNode.class);
     Map<String, String> after =
         JsonLeaves.of(serialization.convertValue(SecretData.asStored(wanted), JsonNode.class));
@@ -86,19 +88,18 @@ record ChangedFields(KubernetesSerialization serialization) {
                         .stream())
             .collect(Collectors.toSet());
     before.keySet().removeIf(path -> !after.containsKey(path) && !own.contains(path));
-    Set<String> fields = new LinkedHashSet<>();
+    List<Delta> fields = new ArrayList<>();
     List<String> paths = JsonLeaves.differing(before, after);
     for (String path : paths) {
       if (!DERIVED.matcher(path).matches() && !isSameQuantity(before.get(path), after.get(path))) {
-        fields.addAll(describe(wanted, path, before.get(path), after.get(path)));
+        fields.addAll(deltas(wanted, path, before.get(path), after.get(path)));
       }
     }
     if (fields.isEmpty()) {
-      return wanted instanceof StatefulSet || wanted instanceof Deployment
-          ? "the configuration of its pods changes"
-          : "Slipway renders it differently";
+      boolean hasPods = wanted instanceof StatefulSet || wanted instanceof Deployment;
+      return ObjectChange.of(wanted, hasPods ? Reason.OTHER_CONFIGURATION : Reason.OTHER_RENDERING);
     }
-    return ShortList.of(List.copyOf(fields), MOST);
+    return new ObjectChange(fields);
   }
 
   private static boolean isSameQuantity(@Nullable String one, @Nullable String other) {
@@ -107,39 +108,41 @@ record ChangedFields(KubernetesSerialization serialization) {
         && FieldComparison.sameQuantity(TextNode.valueOf(one), TextNode.valueOf(other));
   }
 
-  private static List<String> describe(
+  private static List<Delta> deltas(
       HasMetadata object, String path, @Nullable String before, @Nullable String after) {
+    Subject subject = ObjectChange.subject(object);
     if (path.matches("(data|binaryData)\\[(spec|plan)\\.json(\\.gz)?]")) {
-      return List.of("the stored specification and plan change");
+      return List.of(Delta.of(subject, Reason.OTHER_STATE));
     }
     boolean isFile =
         path.startsWith("data[") || path.startsWith("data.") || path.startsWith("binaryData");
-    if (isFile && (before == null || after == null)) {
-      return List.of(path + (before == null ? " is added" : " is removed"));
-    }
     if (isFile && before != null && after != null && path.matches(".*\\.(properties|cfg)]")) {
-      Map<String, String> former = settings(object, before);
-      Map<String, String> next = settings(object, after);
-      return JsonLeaves.differing(former, next).stream()
-          .map(
-              key ->
-                  key
-                      + " "
-                      + JsonLeaves.change(former.get(key), next.get(key), Secrets.isSecret(key)))
+      return Delta.between(subject, settings(object, before), settings(object, after)).stream()
+          .map(setting -> Secrets.isSecret(setting.path()) ? masked(setting) : setting)
           .toList();
     }
+    Delta field =
+        Delta.of(subject, path.replaceFirst("^spec\\.template\\.spec\\.", ""), before, after);
     if (isFile
-        && (object instanceof Secret
+        && (before == null
+            || after == null
+            || object instanceof Secret
             || path.startsWith("binaryData")
             || (before + after).contains("\n"))) {
-      return List.of(path + " changes");
+      return List.of(masked(field).with(Reason.OTHER_FILE));
     }
     boolean isVariable =
         path.matches(".*\\.env\\[.*]\\.value") && !path.contains("[KAFKA_HEAP_OPTS]");
-    return List.of(
-        path.replaceFirst("^spec\\.template\\.spec\\.", "")
-            + " "
-            + JsonLeaves.change(before, after, isVariable || (isFile && Secrets.isSecret(path))));
+    return List.of(isVariable || (isFile && Secrets.isSecret(path)) ? masked(field) : field);
+  }
+
+  private static Delta masked(Delta delta) {
+    return new Delta(
+        delta.subject(),
+        delta.path(),
+        delta.before().map(value -> Secrets.MASK),
+        delta.after().map(value -> Secrets.MASK),
+        delta.reason());
   }
 
   private static Map<String, String> settings(HasMetadata object, String file) {

@@ -5,7 +5,6 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
-import dev.slipway.kubernetes.manifest.Manifests;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,43 +27,38 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClaimAnnotations(Map<PersistentVolumeClaim, Map<String, @Nullable String>> patches) {
   /** Compares the claims with their templates. */
-  public static ClaimAnnotations of(Manifests wanted, ExistingObjects observed) {
+  public static ClaimAnnotations of(Stream<StatefulSet> wanted, ExistingObjects observed) {
     Map<PersistentVolumeClaim, Map<String, @Nullable String>> patches = new LinkedHashMap<>();
-    wanted
-        .objects(StatefulSet.class)
-        .forEach(
-            set -> {
-              for (PersistentVolumeClaim template : VolumeExpansion.templates(set.getSpec())) {
-                Map<String, @Nullable String> values = new TreeMap<>();
-                observed.like(set).stream()
-                    .flatMap(
-                        there ->
-                            VolumeExpansion.templates(((StatefulSet) there).getSpec()).stream())
-                    .filter(
-                        former ->
-                            former.getMetadata().getName().equals(template.getMetadata().getName()))
-                    .forEach(
-                        former -> ofUser(former).keySet().forEach(key -> values.put(key, null)));
-                values.putAll(ofUser(template));
-                observed
-                    .all(PersistentVolumeClaim.class)
-                    .filter(claim -> VolumeExpansion.ordinal(set, template, claim).isPresent())
-                    .forEach(
-                        claim -> {
-                          Map<String, String> present = ofUser(claim);
-                          Map<String, @Nullable String> patch = new TreeMap<>(values);
-                          patch
-                              .entrySet()
-                              .removeIf(
-                                  entry ->
-                                      Objects.equals(
-                                          present.get(entry.getKey()), entry.getValue()));
-                          if (!patch.isEmpty()) {
-                            patches.put(claim, patch);
-                          }
-                        });
-              }
-            });
+    wanted.forEach(
+        set -> {
+          for (PersistentVolumeClaim template : VolumeExpansion.templates(set.getSpec())) {
+            Map<String, @Nullable String> values = new TreeMap<>();
+            observed.like(set).stream()
+                .flatMap(
+                    there -> VolumeExpansion.templates(((StatefulSet) there).getSpec()).stream())
+                .filter(
+                    former ->
+                        former.getMetadata().getName().equals(template.getMetadata().getName()))
+                .forEach(former -> ofUser(former).keySet().forEach(key -> values.put(key, null)));
+            values.putAll(ofUser(template));
+            observed
+                .all(PersistentVolumeClaim.class)
+                .filter(claim -> VolumeExpansion.ordinal(set, template, claim).isPresent())
+                .forEach(
+                    claim -> {
+                      Map<String, String> present = ofUser(claim);
+                      Map<String, @Nullable String> patch = new TreeMap<>(values);
+                      patch
+                          .entrySet()
+                          .removeIf(
+                              entry ->
+                                  Objects.equals(present.get(entry.getKey()), entry.getValue()));
+                      if (!patch.isEmpty()) {
+                        patches.put(claim, patch);
+                      }
+                    });
+          }
+        });
     return new ClaimAnnotations(patches);
   }
 

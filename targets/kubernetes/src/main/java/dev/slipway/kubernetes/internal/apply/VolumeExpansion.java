@@ -12,7 +12,6 @@ import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
-import dev.slipway.kubernetes.manifest.Manifests;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -63,47 +62,45 @@ public record VolumeExpansion(
   /** The status codes with which the API server refuses a size: bad request, forbidden, invalid. */
   private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
-  public static VolumeExpansion of(Manifests wanted, ExistingObjects observed) {
+  public static VolumeExpansion of(Stream<StatefulSet> wanted, ExistingObjects observed) {
     List<PersistentVolumeClaim> claims = new ArrayList<>();
     List<GrowingSet> sets = new ArrayList<>();
     List<PersistentVolumeClaim> growing = new ArrayList<>();
-    wanted
-        .objects(StatefulSet.class)
-        .forEach(
-            set -> {
-              Optional<GrowingSet> grows =
-                  observed
-                      .like(set)
-                      .map(StatefulSet.class::cast)
-                      .map(there -> new GrowingSet(there, templates(set.getSpec())))
-                      .filter(
-                          there ->
-                              there.makesSmaller()
-                                  || there.lacksClusterId()
-                                  || there.hasOtherAnnotations());
-              grows.ifPresent(sets::add);
-              for (PersistentVolumeClaim template : templates(set.getSpec())) {
-                observed
-                    .all(PersistentVolumeClaim.class)
-                    .filter(claim -> ordinal(set, template, claim).isPresent())
-                    .forEach(
-                        claim -> {
-                          int ordinal = ordinal(set, template, claim).getAsInt();
-                          PersistentVolumeClaim requested = claim;
-                          if (grows.filter(GrowingSet::makesSmaller).isPresent()
-                              && isLarger(template, claim)) {
-                            requested = enlarged(claim, template);
-                            claims.add(requested);
-                          }
-                          // Only volumes of planned pods are awaited.
-                          if (ordinal < set.getSpec().getReplicas()
-                              && isBound(claim)
-                              && !hasGrown(requested)) {
-                            growing.add(requested);
-                          }
-                        });
-              }
-            });
+    wanted.forEach(
+        set -> {
+          Optional<GrowingSet> grows =
+              observed
+                  .like(set)
+                  .map(StatefulSet.class::cast)
+                  .map(there -> new GrowingSet(there, templates(set.getSpec())))
+                  .filter(
+                      there ->
+                          there.makesSmaller()
+                              || there.lacksClusterId()
+                              || there.hasOtherAnnotations());
+          grows.ifPresent(sets::add);
+          for (PersistentVolumeClaim template : templates(set.getSpec())) {
+            observed
+                .all(PersistentVolumeClaim.class)
+                .filter(claim -> ordinal(set, template, claim).isPresent())
+                .forEach(
+                    claim -> {
+                      int ordinal = ordinal(set, template, claim).getAsInt();
+                      PersistentVolumeClaim requested = claim;
+                      if (grows.filter(GrowingSet::makesSmaller).isPresent()
+                          && isLarger(template, claim)) {
+                        requested = enlarged(claim, template);
+                        claims.add(requested);
+                      }
+                      // Only volumes of planned pods are awaited.
+                      if (ordinal < set.getSpec().getReplicas()
+                          && isBound(claim)
+                          && !hasGrown(requested)) {
+                        growing.add(requested);
+                      }
+                    });
+          }
+        });
     return new VolumeExpansion(claims, sets, growing);
   }
 

@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.difference;
 
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.apply.Applier;
+import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.apply.UnusedVolumes;
 import dev.slipway.kubernetes.internal.listener.Routes;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
@@ -58,7 +58,7 @@ public final class ClusterStateReader {
     ExistingObjects observed =
         ExistingObjects.read(
             target.client(), requests, target.version(), plan.name(), PodNames.namespaces(plan));
-    Map<HasMetadata, Change> objects = applier.changes(rendered.manifests().objects(), observed);
+    Map<HasMetadata, ObjectChange> objects = applier.changes(rendered.objects(), observed);
     return new Difference(
         rendered,
         observed,
@@ -69,7 +69,7 @@ public final class ClusterStateReader {
             observed,
             contributed(plan, observed),
             target.options().transition().discard() ? UnusedVolumes.of(plan, observed) : List.of()),
-        OutdatedPods.of(rendered, Difference.pods(observed), observed),
+        OutdatedPods.deltas(rendered, observed),
         migratesMesh.test(observed),
         policyKinds,
         ConfigurationDrift.NONE);

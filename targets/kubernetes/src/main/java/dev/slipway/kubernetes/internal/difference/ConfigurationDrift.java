@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Change;
 import java.util.List;
 import java.util.Map;
@@ -13,18 +14,20 @@ import java.util.Map;
  * @param topics the differences between topics and the plan, by topic
  * @param credentials the Secrets and Certificates that are outdated
  * @param security the users and the certificates of running brokers that differ from the plan
+ * @param ofPods the changed options and settings for which pods restart, by their role
  */
 public record ConfigurationDrift(
     Map<Integer, String> addresses,
     Map<String, String> settings,
     Map<String, String> topics,
     List<Change> credentials,
-    List<Change> security) {
+    List<Change> security,
+    Map<NodeRole, List<String>> ofPods) {
   public static final ConfigurationDrift NONE =
       new ConfigurationDrift(Map.of(), Map.of(), Map.of());
 
   public ConfigurationDrift(
       Map<Integer, String> addresses, Map<String, String> settings, Map<String, String> topics) {
-    this(addresses, settings, topics, List.of(), List.of());
+    this(addresses, settings, topics, List.of(), List.of(), Map.of());
   }
 }

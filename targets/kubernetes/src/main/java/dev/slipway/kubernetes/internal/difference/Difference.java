@@ -1,12 +1,13 @@
 package dev.slipway.kubernetes.internal.difference;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.ClaimAnnotations;
+import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
@@ -26,6 +27,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,7 +39,7 @@ import java.util.stream.Collectors;
  * @param objects the necessary changes, by the object to apply
  * @param scaling how many brokers are added or removed
  * @param leftovers existing objects that are missing in the plan
- * @param outdated the names of pods that have to restart
+ * @param restarts the pods that have to restart, each with its reason
  * @param migratesMesh whether a pod has to move into a mesh, out of one, or to another one
  * @param policyKinds the kinds of objects that meshes define
  * @param drift the differences between the running Kafka and its files and plan, as far as they
@@ -46,10 +48,10 @@ import java.util.stream.Collectors;
 public record Difference(
     RenderedPlan rendered,
     ExistingObjects observed,
-    Map<HasMetadata, Change> objects,
+    Map<HasMetadata, ObjectChange> objects,
     Scaling scaling,
     List<HasMetadata> leftovers,
-    List<String> outdated,
+    List<Delta> restarts,
     boolean migratesMesh,
     Set<ServedKind> policyKinds,
     ConfigurationDrift drift) {
@@ -59,18 +61,17 @@ public record Difference(
    * @param refused the reasons, by object
    */
   public Difference refusing(Map<HasMetadata, String> refused) {
-    Map<HasMetadata, Change> withRefusals = new LinkedHashMap<>(objects);
+    Map<HasMetadata, ObjectChange> withRefusals = new LinkedHashMap<>(objects);
     refused.forEach(
         (object, why) ->
-            withRefusals.computeIfPresent(
-                object, (key, change) -> new Change(Action.REFUSE, change.object(), why)));
+            withRefusals.computeIfPresent(object, (key, change) -> change.refused(why)));
     return new Difference(
         rendered,
         observed,
         withRefusals,
         scaling,
         leftovers,
-        outdated,
+        restarts,
         migratesMesh,
         policyKinds,
         drift);
@@ -79,7 +80,17 @@ public record Difference(
   /** Returns a copy with differences between the running Kafka and its files and plan. */
   public Difference with(ConfigurationDrift seen) {
     return new Difference(
-        rendered, observed, objects, scaling, leftovers, outdated, migratesMesh, policyKinds, seen);
+        rendered, observed, objects, scaling, leftovers, restarts, migratesMesh, policyKinds, seen);
+  }
+
+  /** Returns the change of an object that differs, as a step prints it. */
+  public Change printed(HasMetadata object) {
+    return Objects.requireNonNull(objects.get(object)).printed();
+  }
+
+  /** Returns the names of the pods that have to restart. */
+  public List<String> outdated() {
+    return restarts.stream().map(restart -> restart.subject().name()).toList();
   }
 
   /** Returns the objects that a step of this kind applies. */
@@ -90,7 +101,7 @@ public record Difference(
   /** Returns the objects that can't be created until existing ones of the same name are deleted. */
   public List<HasMetadata> terminating() {
     return objects.entrySet().stream()
-        .filter(change -> change.getValue().why().equals(Applier.TERMINATING))
+        .filter(change -> change.getValue().has(Reason.TERMINATING))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -152,11 +163,11 @@ public record Difference(
   }
 
   public VolumeExpansion volumeExpansion() {
-    return VolumeExpansion.of(rendered.manifests(), observed);
+    return VolumeExpansion.of(rendered.objects(StatefulSet.class), observed);
   }
 
   public ClaimAnnotations claimAnnotations() {
-    return ClaimAnnotations.of(rendered.manifests(), observed);
+    return ClaimAnnotations.of(rendered.objects(StatefulSet.class), observed);
   }
 
   public SettingChanges settings() {
@@ -172,7 +183,7 @@ public record Difference(
   /** Checks whether the restart of a single broker without a volume would lose its records. */
   public boolean losesRecords() {
     return rendered.isAloneWithoutVolume(NodeRole.BROKER)
-        && PodNames.nodes(rendered.plan(), NodeRole.BROKER).stream().anyMatch(outdated::contains);
+        && PodNames.nodes(rendered.plan(), NodeRole.BROKER).stream().anyMatch(outdated()::contains);
   }
 
   /** Returns the kind of the planned mesh. */

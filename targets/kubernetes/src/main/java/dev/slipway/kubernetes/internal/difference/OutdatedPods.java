@@ -1,5 +1,8 @@
 package dev.slipway.kubernetes.internal.difference;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Reason;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -10,6 +13,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,10 +51,26 @@ public final class OutdatedPods {
    */
   private static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
-  /** The reason of a restart where no changed option is known. */
-  public static final String REASON = "it was created with another template or configuration";
-
   private OutdatedPods() {}
+
+  /** Returns a delta for each outdated pod, in the order of their restarts by role. */
+  static List<Delta> deltas(RenderedPlan rendered, ExistingObjects observed) {
+    Map<String, Pod> pods = Difference.pods(observed);
+    Map<String, Reason> reasons = new HashMap<>();
+    for (NodeRole role : NodeRole.values()) {
+      of(rendered, role, pods, observed).forEach(pod -> reasons.put(pod, Reason.OUTDATED));
+      preceding(rendered, role, observed)
+          .forEach(pod -> reasons.put(pod, Reason.RESTART_REQUESTED));
+    }
+    return of(rendered, pods, observed).stream()
+        .map(
+            pod ->
+                reasons.containsKey(pod)
+                    ? Delta.of(new Subject.Node(pod), reasons.get(pod))
+                    : Delta.of(new Subject.Node(pod), quorumNode(rendered), null, null)
+                        .with(Reason.METADATA_LOST))
+        .toList();
+  }
 
   /**
    * Returns the names of all outdated pods: ZooKeeper servers, controllers, then brokers, by id.
@@ -120,7 +140,7 @@ public final class OutdatedPods {
   /**
    * Returns the pods of a role that were created before the last {@code kubectl rollout restart}.
    */
-  public static List<String> preceding(
+  private static List<String> preceding(
       RenderedPlan rendered, NodeRole role, ExistingObjects observed) {
     Optional<String> requested = rendered.set(role).flatMap(set -> requestedRestart(set, observed));
     return observed

@@ -32,7 +32,7 @@ public final class PrunableObjects {
       List<HasMetadata> contributed,
       List<PersistentVolumeClaim> emptied) {
     Set<String> wanted =
-        rendered.manifests().objects().stream().map(Ownership::named).collect(Collectors.toSet());
+        rendered.objects().stream().map(Ownership::named).collect(Collectors.toSet());
     return Stream.<Stream<? extends HasMetadata>>of(
             observed.light(),
             observed.all(StatefulSet.class).filter(Ownership::isMonitoring),

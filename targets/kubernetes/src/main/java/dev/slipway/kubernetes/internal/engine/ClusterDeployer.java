@@ -318,7 +318,6 @@ public final class ClusterDeployer {
   static String purpose(RenderedPlan rendered) {
     String wanted =
         rendered
-            .manifests()
             .objects(ConfigMap.class)
             .filter(
                 map -> map.getMetadata().getName().equals(OwnerObject.name(rendered.plan().name())))

@@ -3,8 +3,10 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Changes.Change;
@@ -17,12 +19,16 @@ import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.review.DeltaTexts;
 import dev.slipway.kubernetes.internal.review.PlannedChanges;
+import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +51,10 @@ final class KafkaComparison {
   private final ClusterPlan goal;
   private final List<String> notCompared = new ArrayList<>();
   private final Map<String, String> settings = new TreeMap<>();
+
+  /** The values of running brokers that an interrupted deployment has replaced in their files. */
+  private final Map<String, String> untilRestart = new TreeMap<>();
+
   private final List<Change> certificates = new ArrayList<>();
   private Map<Integer, String> addresses = Map.of();
   private List<Delta> topics;
@@ -82,8 +92,10 @@ final class KafkaComparison {
 
   /** Returns the changes of topics, settings and users. */
   List<Delta> deltas() {
+    Map<String, String> inForce = new TreeMap<>(untilRestart);
+    inForce.putAll(settings);
     List<Delta> ofSettings =
-        deployed.map(before -> PlannedChanges.settings(before, goal, settings)).orElse(List.of());
+        deployed.map(before -> PlannedChanges.settings(before, goal, inForce)).orElse(List.of());
     return Stream.of(topics, ofSettings, users).flatMap(List::stream).toList();
   }
 
@@ -97,7 +109,25 @@ final class KafkaComparison {
   }
 
   /** Returns the changes as the steps print them. */
-  ConfigurationDrift drift() {
+  ConfigurationDrift drift(Optional<SpecChanges> options) {
+    Map<NodeRole, List<String>> ofPods = new EnumMap<>(NodeRole.class);
+    Set<String> dynamic = difference.settings().after().keySet();
+    for (NodeRole role : NodeRole.values()) {
+      List<String> lines = new ArrayList<>();
+      options.ifPresent(changed -> lines.addAll(changed.ofPods(role, dynamic::contains)));
+      if (role == NodeRole.BROKER) {
+        untilRestart.forEach(
+            (name, value) ->
+                lines.add(
+                    DeltaTexts.of(
+                        Delta.of(
+                            new Subject.Settings(),
+                            name,
+                            value,
+                            goal.spec().kafka().settings().get(name)))));
+      }
+      ofPods.put(role, lines);
+    }
     Map<String, String> ofTopics = DeltaTexts.ofTopics(topics);
     deployed.ifPresent(
         before -> PlannedChanges.ofAddedBrokers(before, goal).forEach(ofTopics::putIfAbsent));
@@ -106,7 +136,8 @@ final class KafkaComparison {
         settings,
         ofTopics,
         security().map(SecurityUpdater::credentialChanges).orElse(List.of()),
-        Stream.concat(certificates.stream(), DeltaTexts.ofUsers(users).stream()).toList());
+        Stream.concat(certificates.stream(), DeltaTexts.ofUsers(users).stream()).toList(),
+        ofPods);
   }
 
   private ClusterPlan plan() {
@@ -189,7 +220,13 @@ final class KafkaComparison {
     Map<String, String> files = difference.settings().after();
     settings.putAll(configs.others(files));
     settings.putAll(
-        configs.leftOut(files.keySet(), new DeploymentAnnotations(context.client(), running)));
+        configs.leftOut(files.keySet(), new DeploymentAnnotations(context.target(), running)));
+    if (!Collections.disjoint(difference.outdated(), PodNames.nodes(running, NodeRole.BROKER))) {
+      Map<String, String> stored = new TreeMap<>(running.spec().kafka().settings());
+      stored.entrySet().retainAll(goal.spec().kafka().settings().entrySet());
+      stored.keySet().removeIf(name -> files.containsKey(name) || Secrets.isSecret(name));
+      untilRestart.putAll(configs.reported(stored));
+    }
   }
 
   private void readTopics(ClusterPlan running, ClusterAdmin admin) {

@@ -5,10 +5,10 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.SaslPasswords;
@@ -69,7 +69,7 @@ final class Preconditions {
         || target.options().platform().nodePorts().isPresent()) {
       return;
     }
-    Map<HasMetadata, String> outside = applier.portsOutOfRange(rendered.manifests().objects());
+    Map<HasMetadata, String> outside = applier.portsOutOfRange(rendered.objects());
     if (!outside.isEmpty()) {
       throw new ApplyException(
           "Cluster '"
@@ -163,7 +163,8 @@ final class Preconditions {
                     .ifPresent(
                         refusal ->
                             refused.put(
-                                object, change.why() + "; " + ApiServerError.reason(refusal))));
+                                object,
+                                change.printed().why() + "; " + ApiServerError.reason(refusal))));
     return refused;
   }
 
@@ -179,9 +180,9 @@ final class Preconditions {
   }
 
   /** Returns the changes in the form in which they can be applied before volumes are enlarged. */
-  private static Map<HasMetadata, Change> withoutExpansion(Difference difference) {
+  private static Map<HasMetadata, ObjectChange> withoutExpansion(Difference difference) {
     VolumeExpansion expansion = difference.volumeExpansion();
-    Map<HasMetadata, Change> changes = new LinkedHashMap<>();
+    Map<HasMetadata, ObjectChange> changes = new LinkedHashMap<>();
     difference
         .objects()
         .forEach((object, change) -> changes.put(expansion.withoutExpansion(object), change));
@@ -250,7 +251,7 @@ final class Preconditions {
             + planner.spec().name()
             + "': objects with its names belong to another owner; nothing was changed\n  - "
             + foreign.stream()
-                .map(object -> String.valueOf(difference.objects().get(object)))
+                .map(object -> difference.printed(object).toString())
                 .collect(Collectors.joining("\n  - "))
             + "\n  fix: "
             + fix);

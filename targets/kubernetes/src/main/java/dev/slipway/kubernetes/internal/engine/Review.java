@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -13,7 +12,7 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.difference.OutdatedPods;
+import dev.slipway.kubernetes.internal.image.PatchRecord;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.observe.ClusterSecrets;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
@@ -32,6 +31,7 @@ import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.render.SecretSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -51,7 +51,6 @@ final class Review {
   /** The end of an approval for which a part of the running Kafka couldn't be read. */
   static final String PARTIAL = "-partial";
 
-  private static final int MOST_REASONS = 5;
   private static final int APPROVAL_LENGTH = 20;
 
   private final DeployContext context;
@@ -98,12 +97,12 @@ final class Review {
     KafkaComparison kafka = KafkaComparison.read(context, difference, deployed, goal);
     Difference compared =
         difference
-            .with(kafka.drift())
+            .with(kafka.drift(options))
             .refusing(preconditions.refusedChanges(difference))
             .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
             .refusing(context.applier().withoutNamespace(difference.objects().keySet()));
     List<Step> steps = new ArrayList<>(DeploymentSteps.changes(compared).steps());
-    steps.replaceAll(this::withReasons);
+
     NodeRacks.of(target, goal)
         .filter(racks -> deployed.isPresent())
         .map(NodeRacks::changes)
@@ -121,8 +120,7 @@ final class Review {
                 .map(
                     before ->
                         Stream.concat(
-                                SpecRisks.of(
-                                    before, goal, target.providers().json(), kafka.deltas())
+                                SpecRisks.of(before, goal, options.orElseThrow(), kafka.deltas())
                                     .stream(),
                                 new StepRisks(difference, all, stages).all().stream())
                             .toList())
@@ -135,43 +133,6 @@ final class Review {
             .toList());
   }
 
-  /** Names the changed options as the reason of each restart. */
-  private Step withReasons(Step step) {
-    if (step.kind() != Step.Kind.RESTART || options.isEmpty()) {
-      return step;
-    }
-    NodeRole role =
-        stage.plan().workloadOf(step.changes().get(0).object().replaceFirst("^Pod ", "")).role();
-    List<String> reasons =
-        new ArrayList<>(options.get().ofPods(role, difference.settings().after()::containsKey));
-    if (reasons.isEmpty()) {
-      stage
-          .rendered()
-          .set(role)
-          .flatMap(
-              set ->
-                  difference.objects().values().stream()
-                      .filter(change -> change.object().equals(Ownership.named(set)))
-                      .findFirst())
-          .ifPresent(change -> reasons.add(change.why()));
-    }
-    return reasons.isEmpty()
-        ? step
-        : new Step(
-            step.kind(),
-            step.subject(),
-            step.changes().stream()
-                .map(
-                    change ->
-                        new Change(
-                            change.action(),
-                            change.object(),
-                            change
-                                .why()
-                                .replace(OutdatedPods.REASON, ShortList.of(reasons, MOST_REASONS))))
-                .toList());
-  }
-
   /** Returns the step that raises the features of a cluster that has KRaft or gets it. */
   private Optional<Step> finalization() {
     if (target.options().transition().holdsBeforeFinalizing()
@@ -181,7 +142,7 @@ final class Review {
     }
     Optional<BrokerProtocol> next = BrokerProtocol.of(goal.spec().kafka());
     Set<String> recorded =
-        new DeploymentAnnotations(context.client(), goal).read(AnnotationKey.FEATURES);
+        new DeploymentAnnotations(context.target(), goal).read(AnnotationKey.FEATURES);
     return recorded.stream()
         .flatMap(text -> BrokerProtocol.of(text).stream())
         .findFirst()
@@ -221,10 +182,7 @@ final class Review {
     return pods.size();
   }
 
-  /**
-   * Returns a digest of the steps, of both specifications, and of the manifests if they don't
-   * depend on chance.
-   */
+  /** Returns a digest of the steps, of both specifications, and of the objects. */
   private String approval(List<Step> steps) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -232,9 +190,7 @@ final class Review {
               Stream.of(goal.spec()).map(target.providers().json()::write),
               deployed.stream().map(before -> target.providers().json().write(before.spec())),
               difference.observed().all(StatefulSet.class).map(set -> set.getMetadata().getUid()),
-              difference.objects().keySet().stream()
-                  .filter(object -> deployed.isPresent())
-                  .map(object -> object.getMetadata().getAnnotations().get(Ownership.APPLIED)),
+              difference.objects().keySet().stream().flatMap(this::content),
               steps.stream().map(Step::toString))
           .flatMap(texts -> texts)
           .forEach(text -> digest.update((text + "\n").getBytes(StandardCharsets.UTF_8)));
@@ -242,5 +198,16 @@ final class Review {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256: missing (every Java platform has it)", e);
     }
+  }
+
+  /** Returns the digest of an object. A new cluster gets a random id, so only its patches count. */
+  private Stream<String> content(HasMetadata object) {
+    if (deployed.isPresent()) {
+      return Stream.of(object.getMetadata().getAnnotations().get(Ownership.APPLIED));
+    }
+    Optional<String> id =
+        goal.quorum().find(QuorumPlan.Kraft.class).flatMap(QuorumPlan.Kraft::clusterId);
+    return PatchRecord.values(object, target.providers().serialization()).stream()
+        .map(value -> id.map(random -> value.replace(random, "")).orElse(value));
   }
 }

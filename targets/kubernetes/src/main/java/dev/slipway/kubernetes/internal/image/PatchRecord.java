@@ -1,8 +1,12 @@
 package dev.slipway.kubernetes.internal.image;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The annotation with the paths of the fields that patches have changed in an object. */
@@ -17,6 +21,12 @@ public final class PatchRecord {
     List<String> paths = new ArrayList<>(of(there));
     paths.removeAll(of(wanted));
     return paths;
+  }
+
+  /** Returns the patched fields of an object, each with its value. */
+  public static List<String> values(HasMetadata object, KubernetesSerialization serialization) {
+    Map<String, String> fields = JsonLeaves.of(serialization.convertValue(object, JsonNode.class));
+    return of(object).stream().map(path -> path + "=" + fields.get(path)).toList();
   }
 
   private static List<String> of(HasMetadata object) {

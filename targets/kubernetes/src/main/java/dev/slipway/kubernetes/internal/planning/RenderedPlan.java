@@ -11,19 +11,30 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A plan and the Kubernetes objects that were rendered from it. */
-public record RenderedPlan(ClusterPlan plan, Manifests manifests) {
+/**
+ * A plan and the Kubernetes objects that were rendered from it.
+ *
+ * @param objects the objects of the manifests, which all readers share and none may change
+ */
+public record RenderedPlan(ClusterPlan plan, Manifests manifests, List<HasMetadata> objects) {
   public static RenderedPlan of(
       ClusterPlan plan, ServerVersion version, ProviderSource providers, Patches patches) {
-    return new RenderedPlan(plan, KubernetesRenderer.render(plan, version, providers, patches));
+    Manifests manifests = KubernetesRenderer.render(plan, version, providers, patches);
+    return new RenderedPlan(plan, manifests, manifests.objects());
+  }
+
+  /** Returns the objects of one class. */
+  public <T extends HasMetadata> Stream<T> objects(Class<T> type) {
+    return objects.stream().filter(type::isInstance).map(type::cast);
   }
 
   /** Returns all ConfigMaps and Secrets, which include the configuration files of the nodes. */
   public Stream<HasMetadata> filesOfNodes() {
-    return Stream.concat(manifests.objects(ConfigMap.class), manifests.objects(Secret.class));
+    return Stream.concat(objects(ConfigMap.class), objects(Secret.class));
   }
 
   /** Checks whether a role has a single node without a volume, whose restart loses its data. */
@@ -39,8 +50,7 @@ public record RenderedPlan(ClusterPlan plan, Manifests manifests) {
     return plan.workload(role)
         .map(
             workload ->
-                manifests
-                    .objects(StatefulSet.class)
+                objects(StatefulSet.class)
                     .filter(set -> set.getMetadata().getName().equals(workload.name()))
                     .findFirst()
                     .orElseThrow());

@@ -78,7 +78,6 @@ public record ForeignWorkloads(KubernetesClient client, Difference difference) {
     Map<String, List<StatefulSet>> sets =
         difference
             .rendered()
-            .manifests()
             .objects(StatefulSet.class)
             .filter(
                 set ->

@@ -58,7 +58,7 @@ public final class RequiredPermissions {
   public static Set<Permission> of(
       RenderedPlan rendered, Set<String> created, ServerVersion version) {
     Set<Permission> permissions = new LinkedHashSet<>();
-    for (HasMetadata object : rendered.manifests().objects()) {
+    for (HasMetadata object : rendered.objects()) {
       if (object instanceof Namespace) {
         permissions.add(new Permission("get", "", "namespaces", ""));
         if (created.contains(object.getMetadata().getName())) {

@@ -42,7 +42,6 @@ public final class UnsupportedChanges {
     List<String> refused = new ArrayList<>();
     brokers(rendered.plan(), difference.scaling(), refused);
     rendered
-        .manifests()
         .objects(StatefulSet.class)
         .forEach(
             wanted ->

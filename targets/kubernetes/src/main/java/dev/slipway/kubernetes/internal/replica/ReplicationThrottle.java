@@ -26,8 +26,7 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
   /** Returns the throttle that is configured for the target. */
   public static ReplicationThrottle of(TargetContext target, ClusterPlan plan) {
     return new ReplicationThrottle(
-        target.options().transition().replicationRate(),
-        new DeploymentAnnotations(target.client(), plan));
+        target.options().transition().replicationRate(), new DeploymentAnnotations(target, plan));
   }
 
   /**

@@ -190,7 +190,10 @@ public final class DeltaRisks {
     if (delta.subject() instanceof Subject.Options) {
       return delta.path();
     }
-    return (delta.subject().name() + " " + DeltaTexts.of(delta).replaceFirst("^partitions ", ""))
+    boolean isOfPartitions = delta.path().equals(Subject.Topic.PARTITIONS);
+    return (delta.subject().name()
+            + " "
+            + (isOfPartitions ? DeltaTexts.values(delta) : DeltaTexts.of(delta)))
         .strip();
   }
 

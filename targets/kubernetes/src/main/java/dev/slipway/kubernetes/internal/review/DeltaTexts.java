@@ -17,12 +17,35 @@ public final class DeltaTexts {
 
   /** Returns a text such as {@code retention.ms -1 → 3600000}. */
   public static String of(Delta delta) {
-    return delta.path()
-        + " "
-        + JsonLeaves.change(
-            delta.before().orElse(null),
-            delta.after().orElse(null),
-            Secrets.isSecret(delta.path()));
+    return switch (delta.reason()) {
+      case DIFFERS -> delta.path() + " " + values(delta);
+      case OTHER_FILE ->
+          delta.path()
+              + (delta.before().isEmpty()
+                  ? " is added"
+                  : delta.after().isEmpty() ? " is removed" : " changes");
+      case OTHER_STATE -> "the stored specification and plan change";
+      case OTHER_CONFIGURATION -> "the configuration of its pods changes";
+      case OTHER_RENDERING -> "Slipway renders it differently";
+      case CHANGED_OUTSIDE -> delta.path() + " was changed outside Slipway";
+      case MISSING -> "it does not exist";
+      case TERMINATING -> "it is being deleted";
+      case NOT_APPLIED -> "it was not applied by Slipway";
+      case FOREIGN -> "it exists and does not belong to this cluster";
+      case REFUSED -> delta.after().orElseThrow();
+      case OUTDATED -> "it was created with another template or configuration";
+      case RESTART_REQUESTED -> "requested by 'kubectl rollout restart'";
+      case METADATA_LOST ->
+          "the only " + delta.path() + " restarts and has no volume, so the cluster begins anew";
+    };
+  }
+
+  /** Returns both values. The deltas of Kubernetes objects are masked already. */
+  static String values(Delta delta) {
+    return JsonLeaves.change(
+        delta.before().orElse(null),
+        delta.after().orElse(null),
+        !(delta.subject() instanceof Subject.KubernetesObject) && Secrets.isSecret(delta.path()));
   }
 
   /** Returns one text for each topic, by its name. */

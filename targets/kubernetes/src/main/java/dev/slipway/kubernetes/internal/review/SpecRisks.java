@@ -33,7 +33,11 @@ public final class SpecRisks {
 
   /** Returns the risks of a change that is only compared with the deployed plan. */
   public static List<Risk> of(ClusterPlan deployed, ClusterPlan next, SpecJson json) {
-    return of(deployed, next, json, PlannedChanges.of(deployed, next));
+    return of(
+        deployed,
+        next,
+        new SpecChanges(deployed.spec(), next.spec(), json),
+        PlannedChanges.of(deployed, next));
   }
 
   /**
@@ -42,12 +46,11 @@ public final class SpecRisks {
    * @param inKafka the changes of topics, settings and users
    */
   public static List<Risk> of(
-      ClusterPlan deployed, ClusterPlan next, SpecJson json, List<Delta> inKafka) {
+      ClusterPlan deployed, ClusterPlan next, SpecChanges changes, List<Delta> inKafka) {
     SpecRisks all = new SpecRisks(deployed, next);
     all.listeners();
     all.security();
-    List<Delta> options =
-        new ArrayList<>(new SpecChanges(deployed.spec(), next.spec(), json).deltas());
+    List<Delta> options = new ArrayList<>(changes.deltas());
     if (deployed.spec().quorum().getClass() != next.spec().quorum().getClass()) {
       // A migration copies the metadata, and has risks of its own.
       options.removeIf(

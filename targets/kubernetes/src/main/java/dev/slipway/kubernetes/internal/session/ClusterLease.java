@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -65,6 +66,7 @@ public final class ClusterLease implements AutoCloseable {
           + ", "
           + UUID.randomUUID().toString().substring(0, 8);
   private String steps = "";
+  private Stopwatch sinceRenewal = Stopwatch.start();
   private final Set<String> completed = new LinkedHashSet<>();
   private volatile @Nullable Lease held;
   private volatile @Nullable String lost;
@@ -235,6 +237,7 @@ public final class ClusterLease implements AutoCloseable {
     if (other(there).isPresent()) {
       return false;
     }
+    Stopwatch sinceRequest = Stopwatch.start();
     String left = annotation(there, STEPS);
     if (steps.isEmpty()) {
       steps = left;
@@ -250,6 +253,7 @@ public final class ClusterLease implements AutoCloseable {
       }
       throw ApiServerError.of("create", fresh(), e);
     }
+    sinceRenewal = sinceRequest;
     if (!left.isEmpty()) {
       tracker.report("lease", "an interrupted change did not complete: " + left);
     }
@@ -312,6 +316,7 @@ public final class ClusterLease implements AutoCloseable {
     if (own == null) {
       return Optional.empty();
     }
+    Stopwatch sinceRequest = Stopwatch.start();
     try {
       held =
           client
@@ -326,6 +331,7 @@ public final class ClusterLease implements AutoCloseable {
                       .endSpec()
                       .build())
               .update();
+      sinceRenewal = sinceRequest;
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
           && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -405,6 +411,19 @@ public final class ClusterLease implements AutoCloseable {
               + ", since it could not be renewed for "
               + LENGTH.toSeconds()
               + " s; completed steps remain, start again to continue");
+    }
+  }
+
+  /**
+   * Does what {@link #requireHeld} does, unless the Lease has these steps and was renewed so
+   * recently that nobody can have taken it.
+   */
+  public synchronized void requireRecent(List<String> left) {
+    if (held == null
+        || !annotation(held, STEPS).equals(String.join(SEPARATOR, left))
+        || sinceRenewal.elapsed().compareTo(RENEWAL) > 0
+        || hasExpired()) {
+      requireHeld(left);
     }
   }
 

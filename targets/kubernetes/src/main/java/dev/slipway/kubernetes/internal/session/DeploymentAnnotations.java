@@ -7,7 +7,6 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -32,10 +31,13 @@ public final class DeploymentAnnotations {
   private static final int LONGEST_ANNOTATION = 16 * 1024;
 
   private final Resource<ConfigMap> owner;
+  private final AnnotationCache cache;
 
-  public DeploymentAnnotations(KubernetesClient client, ClusterPlan plan) {
+  public DeploymentAnnotations(TargetContext target, ClusterPlan plan) {
+    this.cache = target.annotationCache();
     this.owner =
-        client
+        target
+            .client()
             .configMaps()
             .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
             .withName(OwnerObject.name(plan.name()));
@@ -135,7 +137,16 @@ public final class DeploymentAnnotations {
 
   /** Reads the words of an annotation; the result is empty if there is none. */
   public Set<String> read(AnnotationKey note) {
-    return Optional.ofNullable(owner.get()).map(note::of).orElse(Set.of());
+    return cache.read(owner).map(note::of).orElse(Set.of());
+  }
+
+  /** Adds words to an annotation. */
+  public void add(AnnotationKey note, Set<String> words) {
+    if (!words.isEmpty()) {
+      Set<String> all = new TreeSet<>(read(note));
+      all.addAll(words);
+      write(note, all);
+    }
   }
 
   /**
@@ -143,21 +154,22 @@ public final class DeploymentAnnotations {
    * owner object is missing or the words are the same.
    */
   public void write(AnnotationKey note, Set<String> words) {
-    ConfigMap there = owner.get();
-    if (there != null && !note.of(there).equals(words)) {
+    if (cache.read(owner).filter(there -> !note.of(there).equals(words)).isPresent()) {
       String text = String.join(" ", new TreeSet<>(words));
       boolean isLong = text.length() > LONGEST_ANNOTATION;
       Map<String, ?> annotation =
           Collections.singletonMap(note.annotation, words.isEmpty() || isLong ? null : text);
       Map<String, ?> file =
           Collections.singletonMap(note.file(), isLong ? CompressedText.encode(text) : null);
-      owner.patch(
-          new PatchContext.Builder()
-              .withPatchType(PatchType.JSON_MERGE)
-              .withFieldManager(FIELD_MANAGER)
-              .build(),
-          Serialization.asJson(
-              Map.of("metadata", Map.of("annotations", annotation), "binaryData", file)));
+      cache.write(
+          () ->
+              owner.patch(
+                  new PatchContext.Builder()
+                      .withPatchType(PatchType.JSON_MERGE)
+                      .withFieldManager(FIELD_MANAGER)
+                      .build(),
+                  Serialization.asJson(
+                      Map.of("metadata", Map.of("annotations", annotation), "binaryData", file))));
     }
   }
 }

@@ -19,6 +19,7 @@ public final class TargetContext {
   private final TargetOptions options;
   private final ProviderSource providers = ProviderSource.of(TargetContext.class.getClassLoader());
   private final LeaseRenewals renewals = new LeaseRenewals();
+  private final AnnotationCache annotationCache = new AnnotationCache();
   private volatile boolean responded;
   private final WarningLog warnings =
       new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
@@ -114,5 +115,9 @@ public final class TargetContext {
   public ClusterLease lease(ClusterPlan plan, String purpose) {
     return new ClusterLease(
         client(), plan.name(), PodNames.namespace(plan, NodeRole.BROKER), purpose, renewals);
+  }
+
+  public AnnotationCache annotationCache() {
+    return annotationCache;
   }
 }

@@ -78,22 +78,28 @@ public final class DynamicBrokerConfigs {
 
   /** Returns the values of running brokers that differ from these files, by the setting's name. */
   public Map<String, String> others(Map<String, String> files) {
-    Map<Integer, Map<String, SettingInForce>> inForce = admin.settings(files.keySet(), running());
+    return others(files, Optional.of("nothing"));
+  }
+
+  private Map<String, String> others(Map<String, String> files, Optional<String> ifMissing) {
     Map<String, String> others = new TreeMap<>();
-    differing(files, inForce)
-        .forEach(
-            (name, wanted) ->
-                inForce.values().stream()
-                    .filter(broker -> !isInForce(wanted, broker.get(name)))
-                    .findFirst()
-                    .ifPresent(
-                        broker ->
-                            others.put(
-                                name,
-                                Optional.ofNullable(broker.get(name))
-                                    .map(SettingInForce::value)
-                                    .orElse("nothing"))));
+    for (Map<String, SettingInForce> broker : admin.settings(files.keySet(), running()).values()) {
+      files.forEach(
+          (name, wanted) -> {
+            if (!isInForce(wanted, broker.get(name))) {
+              Optional.ofNullable(broker.get(name))
+                  .map(SettingInForce::value)
+                  .or(() -> ifMissing)
+                  .ifPresent(value -> others.putIfAbsent(name, value));
+            }
+          });
+    }
     return others;
+  }
+
+  /** Returns the differing values without the settings of plug-ins, which brokers don't report. */
+  public Map<String, String> reported(Map<String, String> files) {
+    return files.isEmpty() ? Map.of() : others(files, Optional.empty());
   }
 
   /** Returns the values of running brokers that {@link #deleteLeftOut} would delete. */

@@ -52,13 +52,7 @@ public record EarlyChanges(
                         setting.getKey(),
                         setting.getValue(),
                         files.get(setting.getKey()))));
-    if (others.isEmpty()) {
-      return;
-    }
-    Set<String> recorded =
-        new TreeSet<>(annotations.read(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS));
-    recorded.addAll(others.keySet());
-    annotations.write(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS, recorded);
+    annotations.add(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS, others.keySet());
     for (String name : others.keySet()) {
       attempt(
           name, () -> admin.changeAll(Map.of(name, Optional.ofNullable(files.get(name))), limit()));
@@ -89,7 +83,7 @@ public record EarlyChanges(
         recorded.add(topic.name() + "/" + delta.path());
       }
     }
-    TopicSettings.record(recorded, annotations);
+    annotations.add(DeploymentAnnotations.AnnotationKey.TOPIC_SETTINGS, recorded);
     if (!changed.isEmpty()) {
       attempt("settings of topics", () -> admin.ensureTopics(withSettings(changed), limit()));
     }

@@ -78,10 +78,7 @@ public record SettingChanges(
   public void recordRemovedSettings(DeploymentAnnotations notes) {
     Set<String> leftOut = new TreeSet<>(before.keySet());
     leftOut.removeAll(after.keySet());
-    if (!leftOut.isEmpty()) {
-      leftOut.addAll(notes.read(AnnotationKey.REMOVED_SETTINGS));
-      notes.write(AnnotationKey.REMOVED_SETTINGS, leftOut);
-    }
+    notes.add(AnnotationKey.REMOVED_SETTINGS, leftOut);
   }
 
   /**

@@ -35,7 +35,7 @@ public final class TopicSettings {
    */
   public static void recordRemovedSettings(
       ClusterSpec deployed, ClusterPlan plan, DeploymentAnnotations notes) {
-    record(leftOut(deployed, plan), notes);
+    notes.add(AnnotationKey.TOPIC_SETTINGS, leftOut(deployed, plan));
   }
 
   private static Set<String> leftOut(ClusterSpec deployed, ClusterPlan plan) {
@@ -47,15 +47,6 @@ public final class TopicSettings {
             .collect(Collectors.toCollection(TreeSet::new));
     leftOut.removeAll(configured(plan));
     return leftOut;
-  }
-
-  /** Records settings as {@code topic/setting}. They are deleted unless the next plan has them. */
-  static void record(Set<String> settings, DeploymentAnnotations notes) {
-    if (!settings.isEmpty()) {
-      Set<String> all = new TreeSet<>(notes.read(AnnotationKey.TOPIC_SETTINGS));
-      all.addAll(settings);
-      notes.write(AnnotationKey.TOPIC_SETTINGS, all);
-    }
   }
 
   /** Compares the running topics with a plan, including the settings that are to be deleted. */

@@ -74,7 +74,7 @@ final class ApplyConfiguration implements DeploymentStep {
     if (difference.changesListeners()) {
       context.listeners().keepCurrentListeners(plan);
     }
-    DeploymentAnnotations notes = new DeploymentAnnotations(client, plan);
+    DeploymentAnnotations notes = new DeploymentAnnotations(context.target(), plan);
     difference.settings().recordRemovedSettings(notes);
     Optional<ClusterSpec> deployed =
         DeployedSpec.of(plan.name(), difference.observed(), context.target().providers());

@@ -12,7 +12,7 @@ final class ApplyMeshPolicies implements DeploymentStep {
     return DeploymentSteps.step(
         Kind.POLICIES,
         difference.mesh(),
-        difference.of(Kind.POLICIES).stream().map(difference.objects()::get).toList());
+        difference.of(Kind.POLICIES).stream().map(difference::printed).toList());
   }
 
   @Override

@@ -69,7 +69,7 @@ final class BeginMigrationPhase implements DeploymentStep {
                             + "': another deployment has changed the phase of its migration\n  fix: deploy again"));
     QuorumRemoval removal = new QuorumRemoval(context, stored);
     if (phase.isPresent()) {
-      DeploymentAnnotations annotations = new DeploymentAnnotations(context.client(), plan);
+      DeploymentAnnotations annotations = new DeploymentAnnotations(context.target(), plan);
       new RollbackPreparation(context, stored, annotations).before(phase.get(), rollout.desired());
       rollout.requireLease();
       context
@@ -89,7 +89,7 @@ final class BeginMigrationPhase implements DeploymentStep {
         }
       }
     } else if (plan.clusterId().isPresent()) {
-      new DeploymentAnnotations(context.client(), plan)
+      new DeploymentAnnotations(context.target(), plan)
           .write(DeploymentAnnotations.AnnotationKey.MIGRATED, Set.of("true"));
       annotateClaims(rollout, plan.clusterId().get());
       removal.removeZooKeeper();

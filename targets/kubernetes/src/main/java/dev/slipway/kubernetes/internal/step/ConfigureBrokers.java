@@ -54,7 +54,7 @@ final class ConfigureBrokers implements DeploymentStep {
             .anyMatch(unfinished -> !cluster.annotation(unfinished).isEmpty())
         || !BrokerConfigurator.hasFinalFeatures(
             plan,
-            new DeploymentAnnotations(context.client(), plan),
+            new DeploymentAnnotations(context.target(), plan),
             context.target().options().transition().holdsBeforeFinalizing())
         || !cluster.brokersMatch(
             admin ->

@@ -6,7 +6,6 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import java.util.List;
 
 /** The steps of a deployment, in order. */
@@ -66,22 +65,24 @@ public final class DeploymentSteps {
 
   /** Carries out all other steps, while the Lease is held. */
   public static void run(Rollout rollout) {
-    for (DeploymentStep step : ALL.subList(1, ALL.size())) {
-      rollout.begin(step);
-      step.run(rollout);
-    }
+    rollout
+        .context()
+        .target()
+        .annotationCache()
+        .during(
+            () -> {
+              for (DeploymentStep step : ALL.subList(1, ALL.size())) {
+                rollout.begin(step);
+                step.run(rollout);
+              }
+            });
   }
 
-  /**
-   * Checks before a step that the Lease is still held, and writes the remaining steps into it.
-   * After a crash, the next deployment reports them.
-   */
-  static void begin(DeploymentStep step, Difference difference, ClusterLease lease) {
-    lease.requireHeld(
-        ALL.subList(ALL.indexOf(step), ALL.size()).stream()
-            .flatMap(remaining -> remaining.changes(difference).stream())
-            .map(Step::title)
-            .toList());
+  /** Returns the titles of the changes of each step, in the order of the steps. */
+  static List<List<String>> titles(Difference difference) {
+    return ALL.stream()
+        .map(step -> step.changes(difference).stream().map(Step::title).toList())
+        .toList();
   }
 
   /** Returns a step in a list, or an empty list if it has no changes. */
@@ -91,6 +92,6 @@ public final class DeploymentSteps {
 
   /** Returns the step that applies all objects of a kind, or an empty list if there are none. */
   static List<Step> objects(Kind kind, Difference difference) {
-    return step(kind, "", difference.of(kind).stream().map(difference.objects()::get).toList());
+    return step(kind, "", difference.of(kind).stream().map(difference::printed).toList());
   }
 }

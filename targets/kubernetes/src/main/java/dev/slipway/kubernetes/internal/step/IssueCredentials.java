@@ -17,7 +17,7 @@ final class IssueCredentials implements DeploymentStep {
         Kind.CREDENTIALS,
         "",
         Stream.concat(
-                difference.of(Kind.CREDENTIALS).stream().map(difference.objects()::get),
+                difference.of(Kind.CREDENTIALS).stream().map(difference::printed),
                 difference.drift().credentials().stream())
             .toList());
   }

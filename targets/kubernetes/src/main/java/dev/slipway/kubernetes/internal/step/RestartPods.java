@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.change.Reason;
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -13,13 +15,13 @@ import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.image.DataValidation;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
+import dev.slipway.kubernetes.internal.review.DeltaTexts;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
+import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,6 +30,8 @@ import java.util.Set;
  * before brokers. ZooKeeper servers that are to be removed end when the others have restarted.
  */
 final class RestartPods implements DeploymentStep {
+  private static final int MOST_CAUSES = 5;
+
   @Override
   public List<Step> changes(Difference difference) {
     return difference.rendered().plan().workloads().stream()
@@ -49,31 +53,37 @@ final class RestartPods implements DeploymentStep {
 
   private static List<Change> restarts(NodeRole role, Difference difference) {
     RenderedPlan rendered = difference.rendered();
-    List<String> requested = OutdatedPods.preceding(rendered, role, difference.observed());
+    List<String> pods = PodNames.nodes(rendered.plan(), role);
     String loss =
         rendered.isAloneWithoutVolume(role)
             ? "; it is the only one and has no volume, so its data is lost"
             : "";
-    return PodNames.nodes(rendered.plan(), role).stream()
-        .filter(difference.outdated()::contains)
+    List<String> causes = causes(role, difference);
+    return difference.restarts().stream()
+        .filter(restart -> pods.contains(restart.subject().name()))
         .map(
-            pod ->
+            restart ->
                 new Change(
-                    Action.RESTART, "Pod " + pod, reason(pod, role, requested, difference) + loss))
+                    Action.RESTART,
+                    "Pod " + restart.subject().name(),
+                    (restart.reason() == Reason.OUTDATED && !causes.isEmpty()
+                            ? ShortList.of(causes, MOST_CAUSES)
+                            : DeltaTexts.of(restart))
+                        + loss))
         .toList();
   }
 
-  private static String reason(
-      String pod, NodeRole role, List<String> requested, Difference difference) {
-    if (requested.contains(pod)) {
-      return "requested by 'kubectl rollout restart'";
+  /** Returns the changed options that restart the pods, or else the change of their StatefulSet. */
+  private static List<String> causes(NodeRole role, Difference difference) {
+    List<String> options = difference.drift().ofPods().getOrDefault(role, List.of());
+    if (!options.isEmpty()) {
+      return options;
     }
-    Map<String, Pod> pods = difference.pods();
-    return OutdatedPods.of(difference.rendered(), role, pods, difference.observed()).contains(pod)
-        ? OutdatedPods.REASON
-        : "the only "
-            + OutdatedPods.quorumNode(difference.rendered())
-            + " restarts and has no volume, so the cluster begins anew";
+    String set = Ownership.named(difference.rendered().set(role).orElseThrow());
+    return difference.of(Kind.WORKLOADS).stream()
+        .filter(changed -> Ownership.named(changed).equals(set))
+        .map(changed -> difference.printed(changed).why())
+        .toList();
   }
 
   @Override
@@ -96,7 +106,7 @@ final class RestartPods implements DeploymentStep {
         restartWithBrokers(workload, outdated, rollout);
       } else if (workload.role() == NodeRole.BROKER && haveLostControllers(rollout)) {
         pods.restart().killAndRestart(workload);
-        new DeploymentAnnotations(rollout.context().client(), rollout.plan())
+        new DeploymentAnnotations(rollout.context().target(), rollout.plan())
             .write(AnnotationKey.WITHOUT_CONTROLLERS, Set.of());
       } else {
         boolean later = rollout.restartsBrokersLater();
@@ -131,13 +141,13 @@ final class RestartPods implements DeploymentStep {
     context.applier().apply(leaving.set().stream().toList());
     pods.readiness().gone(leaving.pods());
     ZooKeeperResizer.end(
-        rollout.plan().spec(), new DeploymentAnnotations(context.client(), rollout.plan()));
+        rollout.plan().spec(), new DeploymentAnnotations(context.target(), rollout.plan()));
   }
 
   private static boolean haveLostControllers(Rollout rollout) {
     return MigrationSpec.phaseOf(rollout.plan().spec())
             .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))
-        && !new DeploymentAnnotations(rollout.context().client(), rollout.plan())
+        && !new DeploymentAnnotations(rollout.context().target(), rollout.plan())
             .read(AnnotationKey.WITHOUT_CONTROLLERS)
             .isEmpty();
   }
@@ -156,7 +166,7 @@ final class RestartPods implements DeploymentStep {
   private static void restartWithBrokers(
       WorkloadPlan quorum, List<String> outdated, Rollout rollout) {
     DeploymentAnnotations notes =
-        new DeploymentAnnotations(rollout.context().client(), rollout.plan());
+        new DeploymentAnnotations(rollout.context().target(), rollout.plan());
     notes.write(AnnotationKey.METADATA_LOST, Set.of("true"));
     rollout.pods().restart().run(quorum, outdated);
     rollout.pods().restart().killAndRestart(rollout.plan().workload(NodeRole.BROKER).orElseThrow());

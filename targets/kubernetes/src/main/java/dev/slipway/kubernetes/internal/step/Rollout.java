@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,9 @@ public final class Rollout implements AutoCloseable {
   private final ClusterLease lease;
   private final BrokerDecommission decommission;
   private final MeshTransition mesh;
+  private final Optional<ClusterPlan> deployed;
   private DesiredState desired;
+  private List<List<String>> titles;
   private Difference difference;
   private DeploymentStep current = DeploymentSteps.ALL.get(0);
   private @Nullable PodOperations pods;
@@ -42,7 +45,14 @@ public final class Rollout implements AutoCloseable {
     this.access = access;
     this.desired = desired;
     this.difference = difference;
+    this.titles = DeploymentSteps.titles(difference);
     this.lease = lease;
+    this.deployed =
+        DeployedPlan.of(
+            plan().name(),
+            difference.observed(),
+            context.target().providers(),
+            new FactsReader(context.target())::readDeployed);
     this.decommission = BrokerDecommission.of(difference, context);
     this.mesh = new MeshTransition(context);
   }
@@ -88,23 +98,15 @@ public final class Rollout implements AutoCloseable {
 
   /** Checks whether a node of the deployed cluster wasn't ready when the difference was read. */
   boolean isDegraded() {
-    return deployed()
+    return deployed
         .filter(running -> !PodNames.nodes(running).stream().allMatch(difference::isReady))
         .isPresent();
-  }
-
-  private Optional<ClusterPlan> deployed() {
-    return DeployedPlan.of(
-        plan().name(),
-        difference.observed(),
-        context.target().providers(),
-        new FactsReader(context.target())::readDeployed);
   }
 
   /** Returns the deployed plan, if a broker and the majority of the quorum are ready. */
   Optional<ClusterPlan> serving() {
     // A rollback of a takeover would keep what is changed in the brokers of the other tool.
-    return deployed()
+    return deployed
         .filter(running -> !context.target().options().transition().takesOver())
         .filter(
             running ->
@@ -120,12 +122,20 @@ public final class Rollout implements AutoCloseable {
   /** Begins a step, if the Lease is still held. */
   void begin(DeploymentStep step) {
     current = step;
-    requireLease();
+    lease.requireRecent(remaining());
   }
 
   /** Checks that the Lease is still held, and writes the remaining steps into it. */
   void requireLease() {
-    DeploymentSteps.begin(current, difference, lease);
+    lease.requireHeld(remaining());
+  }
+
+  /** Returns the titles of the remaining steps. After a crash, the next deployment reports them. */
+  private List<String> remaining() {
+    return titles.stream()
+        .skip(DeploymentSteps.ALL.indexOf(current))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Applies the objects of a kind. */
@@ -137,6 +147,7 @@ public final class Rollout implements AutoCloseable {
   void planAgain() {
     desired = context.planner().next();
     difference = context.reader().read(desired.rendered(), difference.migratesMesh());
+    titles = DeploymentSteps.titles(difference);
   }
 
   /**

@@ -62,7 +62,7 @@ public final class SecurityUpdater {
     this.store =
         new CredentialStore(client, plan, credentials -> metrics(target, plan, credentials));
     this.sources = new CredentialSources(client, plan);
-    this.annotations = new DeploymentAnnotations(client, plan.cluster());
+    this.annotations = new DeploymentAnnotations(target, plan.cluster());
     this.tracker = tracker;
   }
 

@@ -163,7 +163,7 @@ public final class Takeover {
     tracker.report("finish", "the release is detached");
     // A repeated deployment has recorded the features of the new version, which Kafka doesn't use
     // yet.
-    new DeploymentAnnotations(target.client(), Planner.adopt(deployed, foreign.facts()))
+    new DeploymentAnnotations(target, Planner.adopt(deployed, foreign.facts()))
         .write(DeploymentAnnotations.AnnotationKey.FEATURES, Set.of());
     ClusterDeployer.deploy(
             state.holdsProtocol()

@@ -8,7 +8,6 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -68,7 +67,7 @@ class ApplierTest {
         force);
   }
 
-  private static Map<HasMetadata, Change> changes(HasMetadata... wanted) {
+  private static Map<HasMetadata, ObjectChange> changes(HasMetadata... wanted) {
     ServerVersion version = ServerVersion.of(API.client().getKubernetesVersion().getGitVersion());
     return applier(false)
         .changes(
@@ -106,14 +105,14 @@ class ApplierTest {
   @Test
   void appliesChangesOnlyOnce() {
     ConfigMap wanted = configMap("once", "value");
-    Map<HasMetadata, Change> first = changes(wanted);
+    Map<HasMetadata, ObjectChange> first = changes(wanted);
 
     applier(false).apply(first.keySet());
 
-    assertThat(first.values()).extracting(Change::action).containsExactly(Action.CREATE);
+    assertThat(first.values()).extracting(ObjectChange::action).containsExactly(Action.CREATE);
     assertThat(changes(wanted)).isEmpty();
     assertThat(changes(configMap("once", "other")).values())
-        .extracting(Change::why)
+        .extracting(change -> change.printed().why())
         .singleElement()
         .asString()
         .startsWith("data.key ")
@@ -130,10 +129,10 @@ class ApplierTest {
         .forceConflicts()
         .serverSideApply();
 
-    Map<HasMetadata, Change> changes = changes(wanted);
+    Map<HasMetadata, ObjectChange> changes = changes(wanted);
 
     assertThat(changes.values())
-        .extracting(Change::why)
+        .extracting(change -> change.printed().why())
         .containsExactly(".data.key was changed outside Slipway");
     assertThatThrownBy(() -> applier(false).dryRun(changes))
         .isInstanceOf(ApplyException.class)
@@ -148,7 +147,7 @@ class ApplierTest {
   void explainsHowToChangeLoadBalancerClass() {
     applier(false).apply(changes(loadBalancer(null)).keySet());
 
-    Map<HasMetadata, Change> changes = changes(loadBalancer("example.com/internal"));
+    Map<HasMetadata, ObjectChange> changes = changes(loadBalancer("example.com/internal"));
 
     assertThatThrownBy(() -> applier(false).dryRun(changes))
         .isInstanceOf(ApplyException.class)
@@ -228,7 +227,7 @@ class ApplierTest {
         .create();
 
     assertThat(changes(configMap("foreign", "ours")).values())
-        .extracting(Change::action)
+        .extracting(ObjectChange::action)
         .containsExactly(Action.REFUSE);
   }
 

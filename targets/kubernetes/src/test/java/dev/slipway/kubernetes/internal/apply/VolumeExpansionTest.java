@@ -65,7 +65,7 @@ class VolumeExpansionTest {
       Manifests larger = KubernetesTarget.of(client).manifests(spec("2Gi", "2"));
       VolumeExpansion expansion =
           VolumeExpansion.of(
-              larger,
+              larger.objects(StatefulSet.class),
               ExistingObjects.read(client, requests, version, "growing", List.of("growing")));
       CompletableFuture<Void> run =
           CompletableFuture.runAsync(() -> expansion.run(client, applier, tracker));

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.StubApiServer;
-import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.apply.Applier;
+import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -76,10 +76,10 @@ class DryRunTest {
         .build();
   }
 
-  private static Map<HasMetadata, Change> creations(HasMetadata... objects) {
-    Map<HasMetadata, Change> changes = new LinkedHashMap<>();
+  private static Map<HasMetadata, ObjectChange> creations(HasMetadata... objects) {
+    Map<HasMetadata, ObjectChange> changes = new LinkedHashMap<>();
     for (HasMetadata object : objects) {
-      changes.put(object, new Change(Action.CREATE, object.getMetadata().getName(), "new"));
+      changes.put(object, ObjectChange.of(object, Reason.MISSING));
     }
     return changes;
   }
@@ -94,7 +94,7 @@ class DryRunTest {
 
   @Test
   void validatesObjectsOnceNamespaceExists() {
-    Map<HasMetadata, Change> changes =
+    Map<HasMetadata, ObjectChange> changes =
         creations(NAMESPACE, IN_EXISTING_NAMESPACE, IN_NEW_NAMESPACE);
 
     applier().dryRun(changes);

@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -67,7 +71,12 @@ class ReplicationThrottleTest {
   }
 
   private static ReplicationThrottle throttle(Optional<DataSize> perSecond) {
-    return new ReplicationThrottle(perSecond, new DeploymentAnnotations(API.client(), PLAN));
+    return new ReplicationThrottle(
+        perSecond,
+        new DeploymentAnnotations(
+            TargetContext.of(
+                TargetOptions.of(API.client(), Timeout.adaptive(Duration.ofMinutes(1)))),
+            PLAN));
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.slipway.verify.existing;
+package dev.slipway.verify.internal.existing;
 
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.PrintableText;
@@ -9,22 +9,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Collects what is left out or changed, with one line for each reason. */
-final class Omissions {
+public final class Omissions {
   private static final int MOST_NAMES = 10;
 
   private final Map<String, Set<String>> names = new LinkedHashMap<>();
 
-  void add(String reason) {
+  public void add(String reason) {
     names.computeIfAbsent(reason, none -> new TreeSet<>());
   }
 
-  void add(String reason, Object name) {
+  public void add(String reason, Object name) {
     names
         .computeIfAbsent(reason, none -> new TreeSet<>())
         .add(PrintableText.escaped(name.toString()));
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return names.entrySet().stream()
         .map(
             line ->
