@@ -22,15 +22,33 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +73,85 @@ class ModelContractTest {
   @Repeat
   void behavesAsZooKeeper() {
     compare(Layout.ZOOKEEPER, cluster("contract").zookeeper(1));
+  }
+
+  @Test
+  void keepsUsersAsRealBrokers() throws Exception {
+    AclBinding read =
+        new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.PREFIXED),
+            new AccessControlEntry(
+                "User:billing", "*", AclOperation.READ, AclPermissionType.ALLOW));
+    ClientQuotaEntity billing = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "billing"));
+    ScramMechanism mechanism = ScramMechanism.SCRAM_SHA_512;
+    Function<@Nullable Double, List<ClientQuotaAlteration>> rate =
+        bytes ->
+            List.of(
+                new ClientQuotaAlteration(
+                    billing, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", bytes))));
+    List<Function<Admin, KafkaFuture<?>>> requests =
+        List.of(
+            admin -> admin.createAcls(List.of(read)).all(),
+            admin -> admin.deleteAcls(List.of(read.toFilter())).all(),
+            admin ->
+                admin
+                    .alterUserScramCredentials(
+                        List.of(
+                            new UserScramCredentialUpsertion(
+                                "billing",
+                                new ScramCredentialInfo(mechanism, 4096),
+                                "not-a-real-one")))
+                    .all(),
+            admin ->
+                admin
+                    .alterUserScramCredentials(
+                        List.of(new UserScramCredentialDeletion("billing", mechanism)))
+                    .all(),
+            admin -> admin.alterClientQuotas(rate.apply(1024.0)).all(),
+            admin -> admin.alterClientQuotas(rate.apply(null)).all());
+    Admin model =
+        ModelAdmin.of(
+            new KafkaModel(),
+            (name, writes, request) -> request.apply(ModelAdmin.Outcome.RESPONSE));
+    try (Deployment kafka =
+            EmbeddedTarget.create().deploy(cluster("contract").kraft().kafka(1).secured().build());
+        Admin real = Admin.create(kafka.clientSettings())) {
+      for (Function<Admin, KafkaFuture<?>> request : requests) {
+        // An interrupted deployment repeats its requests.
+        for (int time = 0; time < 2; time++) {
+          assertThat(outcome(request.apply(model))).isEqualTo(outcome(request.apply(real)));
+          List<Object> expected = user(model, read, billing);
+          assertThat(
+                  Deadline.adaptive(Duration.ofSeconds(30))
+                      .poll(
+                          Duration.ofMillis(100),
+                          () -> user(real, read, billing),
+                          expected::equals))
+              .isEqualTo(expected);
+        }
+      }
+    }
+  }
+
+  private static String outcome(KafkaFuture<?> response) throws InterruptedException {
+    try {
+      response.get();
+      return "accepted";
+    } catch (ExecutionException e) {
+      return Objects.requireNonNull(e.getCause()).getClass().getSimpleName();
+    }
+  }
+
+  private static List<Object> user(Admin admin, AclBinding acl, ClientQuotaEntity entity)
+      throws Exception {
+    return List.of(
+        List.copyOf(admin.describeAcls(acl.toFilter()).values().get()),
+        admin.describeUserScramCredentials().users().get().contains("billing"),
+        admin
+            .describeClientQuotas(ClientQuotaFilter.all())
+            .entities()
+            .get()
+            .getOrDefault(entity, Map.of()));
   }
 
   private static void compare(Layout layout, NeedsKafka quorum) {
