@@ -46,8 +46,8 @@ final class ApiServer implements AutoCloseable {
     this.port = port;
   }
 
-  /** Starts an API server with a temporary data folder. */
-  static ApiServer start() throws Exception {
+  /** Starts an API server with a temporary data folder. Two at once would choose the same ports. */
+  static synchronized ApiServer start() throws Exception {
     String folder = System.getenv(FOLDER);
     assumeTrue(folder != null, FOLDER + " names no folder with etcd and kube-apiserver");
     Path programs = Path.of(folder);

@@ -39,10 +39,11 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
         .forEach(
             (topic, fields) -> {
               Map<String, String> former = before.topics().get(topic);
-              if (former == null) {
-                requireStep(topic);
-              } else {
+              if (former != null) {
                 checkFields(topic, former, fields);
+              } else if (diff.summary().notCompared().stream()
+                  .noneMatch(part -> part.startsWith("topics"))) {
+                requireStep(topic);
               }
             });
     if (!isNew) {
@@ -91,8 +92,7 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
 
   private void checkUser(String entry, boolean isAdded) {
     String[] words = entry.split(" ", -1);
-    // Slipway's own users are listed by their Secrets.
-    requireStep(words[0].replace('_', '-'));
+    requireStep(words[0]);
     if (words[1].equals("ALLOW") && !isAdded) {
       requireRisk(Risk.Kind.INTERRUPTS_CLIENTS, words[0]);
     }

@@ -1,11 +1,13 @@
 package dev.slipway.it.simulation;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.testing.Until;
@@ -103,8 +105,14 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
           simulation.read(() -> new Invariants(simulation, pair, pair.before.apply(base), after));
       simulation.checkAfterEachEvent(invariants::check);
 
+      boolean isRefused = pair == Pair.MIGRATION && condition == Condition.BROKER_DOWN;
+      if (isRefused) {
+        assertThatThrownBy(() -> new Caller(simulation).target.deploy(after))
+            .isInstanceOf(InvalidPlanException.class);
+        Condition.end(simulation);
+      }
       Caller first = new Caller(simulation, one.fault, this::deployAnother);
-      boolean isComplete = change(first, condition.blocks());
+      boolean isComplete = change(first, condition.blocks() && !isRefused);
       Condition.end(simulation);
       if (!isComplete) {
         simulation.require(change(new Caller(simulation), false), "the second attempt has failed");

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -26,6 +27,7 @@ import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -70,9 +72,17 @@ final class KafkaComparison {
     this.difference = difference;
     this.deployed = deployed;
     this.goal = goal;
+    Optional<ClusterPlan> started = deployed.filter(this::hasStarted);
     this.topics =
-        PlannedChanges.topics(deployed.map(ClusterPlan::topics).orElse(List.of()), goal.topics());
-    this.users = PlannedChanges.acls(deployed, goal);
+        PlannedChanges.topics(started.map(ClusterPlan::topics).orElse(List.of()), goal.topics());
+    this.users = PlannedChanges.users(started, goal);
+  }
+
+  /** Checks whether the cluster can have metadata. A first deployment stores its plan earlier. */
+  private boolean hasStarted(ClusterPlan plan) {
+    return !difference.pods().isEmpty()
+        || difference.observed().all(PersistentVolumeClaim.class).findAny().isPresent()
+        || plan.spec().quorum() instanceof ExistingZooKeeper;
   }
 
   /**
@@ -86,7 +96,7 @@ final class KafkaComparison {
       Optional<ClusterPlan> deployed,
       ClusterPlan goal) {
     KafkaComparison comparison = new KafkaComparison(context, difference, deployed, goal);
-    deployed.ifPresent(comparison::read);
+    deployed.filter(comparison::hasStarted).ifPresent(comparison::read);
     return comparison;
   }
 
@@ -193,6 +203,8 @@ final class KafkaComparison {
         if (!keepsListeners) {
           notCompared.add("passwords, since the listeners change");
         }
+      } else if (running.spec().security().isPresent() && !PlannedChanges.isSecured(running)) {
+        notCompared.add("users, since a change between plaintext and TLS is unfinished");
       }
       if (keepsListeners
           && difference.of(Step.Kind.SERVICES).isEmpty()

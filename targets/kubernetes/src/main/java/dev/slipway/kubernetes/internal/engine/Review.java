@@ -26,6 +26,7 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationK
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.step.BrokerConfigurator;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.render.OwnerObject;
@@ -42,6 +43,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -143,27 +145,41 @@ final class Review {
     Optional<BrokerProtocol> next = BrokerProtocol.of(goal.spec().kafka());
     Set<String> recorded =
         new DeploymentAnnotations(context.target(), goal).read(AnnotationKey.FEATURES);
-    return recorded.stream()
-        .flatMap(text -> BrokerProtocol.of(text).stream())
-        .findFirst()
-        .or(() -> BrokerProtocol.of(deployed.get().spec().kafka()))
-        .filter(present -> next.filter(version -> version.compareTo(present) > 0).isPresent())
-        .map(
-            present ->
-                new Step(
-                    Step.Kind.FINALIZE,
-                    "the upgrade",
-                    List.of(
-                        new Change(
-                            Action.PATCH,
-                            "metadata.version and other features",
-                            JsonLeaves.change(present.toString(), next.get().toString(), false)
-                                + "; holdBeforeFinalizing() keeps the way back"))));
+    Optional<String> present =
+        recorded.contains(BrokerConfigurator.PENDING)
+            ? next.map(version -> "unknown")
+            : recorded.stream()
+                .flatMap(text -> BrokerProtocol.of(text).stream())
+                .findFirst()
+                .or(() -> BrokerProtocol.of(deployed.get().spec().kafka()))
+                .filter(used -> next.filter(version -> version.compareTo(used) > 0).isPresent())
+                .map(BrokerProtocol::toString);
+    return present.map(
+        used ->
+            new Step(
+                Step.Kind.FINALIZE,
+                "the upgrade",
+                List.of(
+                    new Change(
+                        Action.PATCH,
+                        "metadata.version and other features",
+                        JsonLeaves.change(used, next.orElseThrow().toString(), false)
+                            + "; holdBeforeFinalizing() keeps the way back"))));
   }
 
   /** Counts the pods that restart in any stage, also those that a later stage removes. */
   private int restarts(List<Stage> stages) {
     Set<String> pods = new HashSet<>(difference.outdated());
+    // A ZooKeeper server that is removed restarts first if it leads.
+    goal.workload(NodeRole.ZOOKEEPER)
+        .ifPresent(
+            servers ->
+                difference.pods().keySet().stream()
+                    .filter(
+                        pod ->
+                            pod.matches(Pattern.quote(servers.name()) + "-\\d+")
+                                && !PodNames.nodes(goal).contains(pod))
+                    .forEach(pods::add));
     for (Stage next : stages) {
       for (NodeRole role : next.restarts()) {
         pods.addAll(PodNames.nodes(goal, role));

@@ -4,7 +4,9 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.user.SharedPermissions;
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
@@ -82,6 +84,32 @@ public final class PlannedChanges {
             acls(next));
   }
 
+  /** Returns the changes of ACLs, then the passwords and quotas of the users that are new. */
+  public static List<Delta> users(Optional<ClusterPlan> deployed, ClusterPlan next) {
+    List<Delta> deltas = new ArrayList<>(acls(deployed, next));
+    Set<String> known =
+        deployed.filter(PlannedChanges::isSecured).stream()
+            .flatMap(plan -> users(plan).stream())
+            .map(UserPlan::principal)
+            .collect(Collectors.toSet());
+    for (UserPlan user : users(next)) {
+      if (known.add(user.principal())) {
+        String name = "User:" + user.principal();
+        if (user.authentications().contains(Authentication.SCRAM_SHA_512)) {
+          deltas.add(Delta.of(new Subject.Password(name), "password", null, Secrets.MASK));
+        }
+        deltas.addAll(Delta.between(new Subject.Quotas(name), Map.of(), user.quotas()));
+      }
+    }
+    return deltas;
+  }
+
+  private static List<UserPlan> users(ClusterPlan plan) {
+    return SecurityPlan.of(plan)
+        .map(SecurityPlan::allUsers)
+        .orElseGet(() -> UserPlan.of(plan.spec(), plan.listeners()));
+  }
+
   /** Checks whether a plan is secured, and no stage between plaintext and TLS. */
   public static boolean isSecured(ClusterPlan plan) {
     return plan.spec().security().filter(security -> security.migrationStage() == 0).isPresent();
@@ -89,10 +117,7 @@ public final class PlannedChanges {
 
   private static Set<AclPlan> acls(ClusterPlan plan) {
     Set<AclPlan> acls = new HashSet<>(SharedPermissions.acls(plan.spec().security().orElseThrow()));
-    SecurityPlan.of(plan)
-        .map(SecurityPlan::allUsers)
-        .orElseGet(() -> UserPlan.of(plan.spec(), plan.listeners()))
-        .forEach(user -> acls.addAll(user.acls()));
+    users(plan).forEach(user -> acls.addAll(user.acls()));
     return acls;
   }
 

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * Completes the configuration of running brokers: settings, features, quorum members and topics.
  */
 public final class BrokerConfigurator {
+  /** The word among the recorded features while they may not be enabled yet. */
+  public static final String PENDING = "pending";
+
   private static final Duration PROBES = Duration.ofSeconds(5);
 
   private final KubernetesAccess access;
@@ -143,7 +146,7 @@ public final class BrokerConfigurator {
 
   /** Marks features as pending, so that the next deployment retries after a failure. */
   private static Set<String> pending(Set<String> features) {
-    return Stream.concat(features.stream(), Stream.of("pending")).collect(Collectors.toSet());
+    return Stream.concat(features.stream(), Stream.of(PENDING)).collect(Collectors.toSet());
   }
 
   /** Checks whether no feature has to be enabled, as far as the annotations record it. */

@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -121,10 +120,20 @@ public final class ListenerUpdater {
   private boolean updateWhenReady(KubernetesAccess access) {
     try {
       return tracker.whenBrokersRespond("advertise", () -> update(access));
-    } catch (BrokersUnavailableException e) {
-      throw new NotReadyException(
-          "Cluster '" + access.plan().name() + "': " + e.getMessage(), List.of(), e);
+    } catch (IllegalStateException e) {
+      throw notUpdated(access, e);
     }
+  }
+
+  private static NotReadyException notUpdated(KubernetesAccess access, IllegalStateException e) {
+    return new NotReadyException(
+        "Cluster '"
+            + access.plan().name()
+            + "': "
+            + e.getMessage()
+            + "\n  fix: deploy again to continue",
+        List.of(),
+        e);
   }
 
   private static String text(Map<Integer, String> differences) {
@@ -178,7 +187,11 @@ public final class ListenerUpdater {
   }
 
   void closeOld(KubernetesAccess access) {
-    listeners(access, DynamicListeners::closeOld);
+    try {
+      listeners(access, DynamicListeners::closeOld);
+    } catch (IllegalStateException e) {
+      throw notUpdated(access, e);
+    }
   }
 
   /**

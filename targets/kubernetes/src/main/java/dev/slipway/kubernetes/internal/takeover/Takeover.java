@@ -163,15 +163,18 @@ public final class Takeover {
     tracker.report("finish", "the release is detached");
     // A repeated deployment has recorded the features of the new version, which Kafka doesn't use
     // yet.
-    new DeploymentAnnotations(target, Planner.adopt(deployed, foreign.facts()))
-        .write(DeploymentAnnotations.AnnotationKey.FEATURES, Set.of());
+    retrying(
+        tracker,
+        () ->
+            new DeploymentAnnotations(target, Planner.adopt(deployed, foreign.facts()))
+                .write(DeploymentAnnotations.AnnotationKey.FEATURES, Set.of()));
     ClusterDeployer.deploy(
             state.holdsProtocol()
                 ? MigrationCopies.withoutSetting(deployed, BrokerProtocol.SETTING)
                 : deployed,
             TargetContext.of(options))
         .close();
-    state.delete(target);
+    retrying(target.begin(), () -> state.delete(target));
     return result;
   }
 
@@ -196,12 +199,16 @@ public final class Takeover {
                 + state.cluster()
                 + "': finish() has begun, so the way back is closed; nothing was changed\n  fix: call finish() again");
       }
-      RetryLoop.of(
-          tracker,
-          () -> {
-            work.accept(lease);
-            return true;
-          });
+      retrying(tracker, () -> work.accept(lease));
     }
+  }
+
+  private static void retrying(ProgressTracker tracker, Runnable work) {
+    RetryLoop.of(
+        tracker,
+        () -> {
+          work.run();
+          return true;
+        });
   }
 }
