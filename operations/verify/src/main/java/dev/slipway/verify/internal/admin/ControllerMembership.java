@@ -162,8 +162,14 @@ final class ControllerMembership {
         && copy.lastFetchTimestamp().orElse(0) > member.lastFetchTimestamp().orElse(0);
   }
 
+  /**
+   * Returns the replica that has fetched last. A removed voter stays among the observers for
+   * minutes.
+   */
   private static Optional<ReplicaState> of(List<ReplicaState> replicas, VoterPlan voter) {
-    return replicas.stream().filter(replica -> replica.replicaId() == voter.id()).findFirst();
+    return replicas.stream()
+        .filter(replica -> replica.replicaId() == voter.id())
+        .max(Comparator.comparing(replica -> replica.lastFetchTimestamp().orElse(0)));
   }
 
   private Optional<String> leave(ReplicaState member) throws ExecutionException, TimeoutException {
