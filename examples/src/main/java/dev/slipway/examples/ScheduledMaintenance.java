@@ -11,8 +11,7 @@ public final class ScheduledMaintenance {
   private ScheduledMaintenance() {}
 
   /**
-   * Maintains a cluster, and prints what has changed. The job fails if the cluster needs a
-   * deployment.
+   * Maintains a cluster, and prints what has changed. The job fails if a change was refused.
    *
    * @param arguments the name of the cluster and the namespace of its brokers
    */
@@ -25,7 +24,8 @@ public final class ScheduledMaintenance {
       Changes changes = KubernetesTarget.of(client).maintain(arguments[0], arguments[1]);
       System.out.println(changes);
       if (changes.changes().stream().anyMatch(change -> change.action() == Changes.Action.REFUSE)) {
-        throw new IllegalStateException("cluster " + arguments[0] + " needs a deployment");
+        throw new IllegalStateException(
+            "cluster " + arguments[0] + " has changes that were refused");
       }
     }
   }

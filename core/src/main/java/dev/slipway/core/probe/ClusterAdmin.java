@@ -85,6 +85,15 @@ public interface ClusterAdmin extends AutoCloseable {
   Optional<String> whyNotRestart(int broker);
 
   /**
+   * Checks whether all other registered brokers have the current metadata of a KRaft quorum.
+   *
+   * @return the reason if one may not learn that it leads the partitions of this broker
+   */
+  default Optional<String> whyNotInformed(int broker) {
+    return Optional.empty();
+  }
+
+  /**
    * Returns what a broker has yet to copy; empty if that is unknown, or the broker isn't
    * registered.
    */

@@ -66,6 +66,8 @@ public enum ProblemCode {
    */
   NODE_ADDRESS_UNTOLD("PLAN-024", "Node address can't be changed while brokers run"),
 
+  /** Brokers with volumes that advertise the addresses of particular Kubernetes nodes. */
+  NODE_ADDRESS_TEMPORARY("PLAN-025", "Advertised addresses end with their Kubernetes nodes"),
   /** Two brokers that advertise the same address. */
   ADVERTISED_DUPLICATE("PLAN-030", "Two brokers advertise the same address"),
   /** An advertised host that is empty or invalid. */

@@ -32,6 +32,38 @@ public interface ReplicaAdmin {
   Map<Integer, String> racks();
 
   /**
+   * Returns the names of the partitions that have a replica on one of these brokers, and no replica
+   * in sync on any other one.
+   *
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default List<String> inSyncOnlyOn(Set<Integer> brokers) {
+    // Without the replicas in sync, no other replica can be relied on.
+    return partitions().stream()
+        .filter(partition -> partition.brokers().stream().anyMatch(brokers::contains))
+        .map(partition -> partition.topic() + "-" + partition.partition())
+        .toList();
+  }
+
+  /**
+   * Returns the partitions that a broker leads as their preferred replica.
+   *
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default List<PartitionReplicas> ledBy(int broker) {
+    return List.of();
+  }
+
+  /**
+   * Elects the preferred leaders. Partitions whose preferred replica can't lead yet keep their
+   * leader until Kafka balances leaders: with ZooKeeper, only where a broker is not the leader of
+   * more than 10 % of the partitions that prefer it.
+   *
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default void lead(List<PartitionReplicas> partitions) {}
+
+  /**
    * Returns the topics that have a {@code min.insync.replicas} of their own. All others use the
    * value of the brokers.
    *

@@ -453,6 +453,22 @@ final class ProblemCases {
             .machine(MachineFacts.of("node-c", NodeAddressType.INTERNAL_IP, "10.0.0.3"))
             .advertisedListener("kafka-broker-0", "EXTERNAL://10.0.0.2:31000")
             .build());
+    add(
+        "volumes behind the addresses of nodes",
+        ProblemCode.NODE_ADDRESS_TEMPORARY,
+        exposed(NODE_PORT).toBuilder()
+            .zookeeper(
+                z ->
+                    z.storage(StorageSpec.persistent("1Gi"))
+                        .resources(r -> r.memory("2Gi").cpu("1")))
+            .kafka(
+                k ->
+                    k.storage(StorageSpec.persistent("1Gi"))
+                        .resources(r -> r.memory("2Gi").cpu("1")))
+            .build(),
+        KubernetesFacts.builder()
+            .machine(MachineFacts.of("node-c", NodeAddressType.INTERNAL_IP, "10.0.0.3"))
+            .build());
     kubernetesNodes();
     aliases();
     ClusterSpec elsewhere = exposed(NODE_PORT.host("kafka.example.com"));

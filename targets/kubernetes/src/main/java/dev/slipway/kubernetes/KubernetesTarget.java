@@ -312,7 +312,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
-   * @return the changes that were made. One with the action {@code REFUSE} needs a deployment.
+   * @return the changes that were made. One with the action {@code REFUSE} names its remedy.
    * @throws ApplyException if there is no such cluster
    * @throws NotReadyException if brokers don't accept a change in time
    */

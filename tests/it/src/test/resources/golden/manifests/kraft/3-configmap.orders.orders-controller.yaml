@@ -12,6 +12,8 @@ metadata:
     slipway.dev/cluster: "orders"
   name: "orders-controller"
   namespace: "orders"
+binaryData:
+  slipway-agent.jar: "AAAA"
 data:
   log4j.properties: |
     log4j.rootLogger=INFO, stdout

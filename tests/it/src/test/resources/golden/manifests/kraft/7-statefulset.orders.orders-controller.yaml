@@ -70,7 +70,8 @@ spec:
           value: "-Dlog4j.configuration=file:/etc/slipway/log4j.properties"
         - name: "KAFKA_OPTS"
           value: "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa -Xlog:cds=off,cds+dynamic=off\
-            \ -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
+            \ -XX:+ExitOnOutOfMemoryError -javaagent:/etc/slipway/slipway-agent.jar=/tmp/catching-up\
+            \ -Dagent.members=/etc/slipway/members -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
         - name: "LOG_DIR"
           value: "/tmp/logs"
         image: "apache/kafka:3.9.2"
@@ -87,8 +88,9 @@ spec:
             - "-c"
             - "ask() { log=(/var/lib/kafka/data/logs/__cluster_metadata-0/*.log);\
               \ why='its metadata does not grow: it neither leads nor follows'; [[\
-              \ ${log[-1]} -nt /proc/self ]]; }; until ask 2>/dev/null; do ((SECONDS\
-              \ <= 5)) || { echo \"$why\"; exit 1; }; sleep 0.2; done"
+              \ ${log[-1]} -nt /proc/self ]] && { [[ ! -e /tmp/catching-up ]] || {\
+              \ read -r why </tmp/catching-up; false; }; }; }; until ask 2>/dev/null;\
+              \ do ((SECONDS <= 5)) || { echo \"$why\"; exit 1; }; sleep 0.2; done"
           failureThreshold: 1
           periodSeconds: 10
           timeoutSeconds: 30
@@ -105,8 +107,9 @@ spec:
             - "-c"
             - "ask() { log=(/var/lib/kafka/data/logs/__cluster_metadata-0/*.log);\
               \ why='its metadata does not grow: it neither leads nor follows'; [[\
-              \ ${log[-1]} -nt /proc/self ]]; }; until ask 2>/dev/null; do ((SECONDS\
-              \ <= 5)) || { echo \"$why\"; exit 1; }; sleep 0.2; done"
+              \ ${log[-1]} -nt /proc/self ]] && { [[ ! -e /tmp/catching-up ]] || {\
+              \ read -r why </tmp/catching-up; false; }; }; }; until ask 2>/dev/null;\
+              \ do ((SECONDS <= 5)) || { echo \"$why\"; exit 1; }; sleep 0.2; done"
           failureThreshold: 86400
           periodSeconds: 1
           timeoutSeconds: 30

@@ -95,9 +95,9 @@ spec:
             - "ask() { exec 3<>/dev/tcp/localhost/9092 || { why='nobody listens at\
               \ port 9092'; return 1; }; printf '\\0\\0\\0\\012\\0\\022\\0\\0\\0\\\
               0\\0\\0\\377\\377' >&3; why='it does not answer'; IFS= read -r -d ''\
-              \ -t 3 zero <&3 && { [[ ! -e /tmp/catching-up ]] || ! read -r why </tmp/catching-up;\
-              \ }; }; until ask 2>/dev/null; do ((SECONDS <= 5)) || { echo \"$why\"\
-              ; exit 1; }; sleep 0.2; done"
+              \ -t 3 zero <&3 && { [[ ! -e /tmp/catching-up ]] || { read -r why </tmp/catching-up;\
+              \ false; }; }; }; until ask 2>/dev/null; do ((SECONDS <= 5)) || { echo\
+              \ \"$why\"; exit 1; }; sleep 0.2; done"
           failureThreshold: 1
           periodSeconds: 10
           timeoutSeconds: 30
@@ -115,9 +115,9 @@ spec:
             - "ask() { exec 3<>/dev/tcp/localhost/9092 || { why='nobody listens at\
               \ port 9092'; return 1; }; printf '\\0\\0\\0\\012\\0\\022\\0\\0\\0\\\
               0\\0\\0\\377\\377' >&3; why='it does not answer'; IFS= read -r -d ''\
-              \ -t 3 zero <&3 && { [[ ! -e /tmp/catching-up ]] || ! read -r why </tmp/catching-up;\
-              \ }; }; until ask 2>/dev/null; do ((SECONDS <= 5)) || { echo \"$why\"\
-              ; exit 1; }; sleep 0.2; done"
+              \ -t 3 zero <&3 && { [[ ! -e /tmp/catching-up ]] || { read -r why </tmp/catching-up;\
+              \ false; }; }; }; until ask 2>/dev/null; do ((SECONDS <= 5)) || { echo\
+              \ \"$why\"; exit 1; }; sleep 0.2; done"
           failureThreshold: 86400
           periodSeconds: 1
           timeoutSeconds: 30

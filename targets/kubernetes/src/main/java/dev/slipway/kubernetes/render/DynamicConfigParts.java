@@ -72,6 +72,7 @@ final class DynamicConfigParts {
                     KafkaEntrypoint.CLASS_DATA,
                     NodeAgent.CATCH_UP,
                     NodeAgent.CLASS_PATH,
+                    NodeAgent.VOTE,
                     NodeAgent.PROBE),
                 plan.servers().stream()
                     .limit(1)

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.kubernetes.internal.access.Until;
+import dev.slipway.kubernetes.internal.image.ContainerLayout;
+import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.Probes;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -49,6 +51,16 @@ class ProbesTest {
 
     assertThat(awaitEnd(probe).exitValue()).isZero();
     assertThat(output(probe)).isEmpty();
+  }
+
+  @Test
+  void failsWhileFileOfAgentIsEmpty(@TempDir Path folder) throws Exception {
+    Path marker = Files.createFile(folder.resolve("catching-up"));
+    String command = "true" + NodeAgent.PROBE.replace(ContainerLayout.SCRATCH, folder.toString());
+
+    assertThat(awaitEnd(new ProcessBuilder("bash", "-c", command).start()).exitValue()).isOne();
+    Files.delete(marker);
+    assertThat(awaitEnd(new ProcessBuilder("bash", "-c", command).start()).exitValue()).isZero();
   }
 
   @Test

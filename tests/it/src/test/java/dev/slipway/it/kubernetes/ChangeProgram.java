@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Changes a cluster, and halts after a given number of progress messages. */
+/** Changes a cluster, and halts after a given number of progress messages with some text. */
 final class ChangeProgram {
   static final int EXIT_CODE = 9;
 
@@ -23,7 +23,7 @@ final class ChangeProgram {
           .progress(
               messages -> {
                 System.out.println(messages);
-                if (left.decrementAndGet() == 0) {
+                if (messages.message().contains(arguments[2]) && left.decrementAndGet() == 0) {
                   Runtime.getRuntime().halt(EXIT_CODE);
                 }
               })
@@ -37,9 +37,10 @@ final class ChangeProgram {
    *
    * @param spec the file with the specification
    * @param messages the number of progress messages before the program halts
+   * @param text the text that a message must have to count
    * @param output the file for the output
    */
-  static Process start(Path spec, int messages, Path output) throws IOException {
+  static Process start(Path spec, int messages, String text, Path output) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
@@ -48,7 +49,8 @@ final class ChangeProgram {
             System.getProperty("java.class.path"),
             ChangeProgram.class.getName(),
             spec.toString(),
-            Integer.toString(messages))
+            Integer.toString(messages),
+            text)
         .redirectOutput(output.toFile())
         .redirectErrorStream(true)
         .start();

@@ -15,6 +15,7 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ class DisturbedChangesClusterTest {
   @RegisterExtension private final RealCluster real = RealCluster.connect();
 
   @Test
+  @Repeat
   void comparesWithRunningBrokersAndKeepsAddresses() throws Exception {
     real.registerNamespace(NAME);
     try (KubernetesDeployment kafka = real.target().deploy(SPEC);

@@ -66,7 +66,7 @@ class KilledChangesClusterTest {
             Files.writeString(folder.resolve("spec.json"), SpecJson.create().write(changedSpec));
         Path output = folder.resolve(seed + ".log");
         int messages = 1 + new Random(seed).nextInt(MAX_MESSAGES);
-        Process program = ChangeProgram.start(file, messages, output);
+        Process program = ChangeProgram.start(file, messages, "", output);
         assertThat(program.waitFor()).as(Files.readString(output)).isIn(0, ChangeProgram.EXIT_CODE);
 
         try (KubernetesDeployment changed = target.deploy(changedSpec)) {

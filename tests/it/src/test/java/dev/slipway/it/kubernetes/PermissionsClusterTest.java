@@ -105,6 +105,7 @@ class PermissionsClusterTest {
                   .build())
           .follow()
           .close();
+      assertThat(target.maintain("limited", name).isEmpty()).isTrue();
       try (KubernetesDeployment attached = target.attach("limited", name)) {
         attached.verify(Until.LIMIT).orThrow();
         attached.deleteWithVolumes();

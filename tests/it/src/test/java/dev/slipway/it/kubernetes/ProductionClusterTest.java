@@ -237,7 +237,12 @@ class ProductionClusterTest {
 
       assertThat(broker(1).evict()).as("an eviction while broker 0 catches up").isFalse();
 
+      // An operator accepts that the broker lags.
+      new PodShell(real.client(), NAME, NAME + "-broker-0").run("rm /tmp/catching-up");
+      Until.met(
+          () -> broker(0).getLog().contains("catching-up was deleted") && broker(0).isReady());
       followers.release();
+      Until.met(() -> followers.haveCaughtUp());
       Until.met(() -> broker(1).evict());
       ledger.awaitMore(100);
       ledger.check();

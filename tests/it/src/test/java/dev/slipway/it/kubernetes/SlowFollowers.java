@@ -45,6 +45,18 @@ final class SlowFollowers implements AutoCloseable {
     set(new ConfigResource(ConfigResource.Type.BROKER, ""), "rate", "1000000000");
   }
 
+  /** Checks whether all replicas are in sync. */
+  boolean haveCaughtUp() throws ExecutionException, InterruptedException {
+    return admin
+        .describeTopics(admin.listTopics().names().get())
+        .allTopicNames()
+        .get()
+        .values()
+        .stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .allMatch(partition -> partition.isr().size() == partition.replicas().size());
+  }
+
   /** Waits until a broker serves and has found that it lags. */
   static void awaitLagging(KubernetesClient client, String namespace, String broker)
       throws Exception {

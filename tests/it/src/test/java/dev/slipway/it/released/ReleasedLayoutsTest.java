@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,7 +88,14 @@ class ReleasedLayoutsTest {
           objects.find(StatefulSet.class, set.getMetadata().getName()).orElseThrow();
       assertThat(set.getSpec().getTemplate().getMetadata().getAnnotations())
           .containsKeys(Labels.CONFIG_HASH, Labels.NODE_HASHES);
-      assertThat(fields(stored)).containsAllEntriesOf(fields(set));
+      Map<String, String> fields = new TreeMap<>(fields(set));
+      // The agent's part of probes and options is in no hash.
+      fields
+          .keySet()
+          .removeIf(
+              path ->
+                  path.endsWith("Probe.exec.command") || path.endsWith("env[KAFKA_OPTS].value"));
+      assertThat(fields(stored)).containsAllEntriesOf(fields);
     }
   }
 

@@ -6,12 +6,16 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,7 +65,22 @@ class ReleasedStagesApiServerTest {
     assertThat(changes.steps())
         .as("%s", changes)
         .extracting(Step::kind)
-        .doesNotContain(Step.Kind.WORKLOADS, Step.Kind.RESTART);
+        .doesNotContain(Step.Kind.RESTART);
+    // The hashes of pods decide on restarts. They are in the annotations of the template.
+
+    assertThat(
+            hashes(
+                KubernetesTarget.of(API.client())
+                    .manifests(ReleasedLayoutSpecs.racks())
+                    .objects(StatefulSet.class)))
+        .isEqualTo(hashes(StoredObjects.of(Release.THIRD, "racks").objects(StatefulSet.class)));
+  }
+
+  private static Set<String> hashes(Stream<StatefulSet> sets) {
+    return sets.map(
+            set ->
+                set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.NODE_HASHES))
+        .collect(Collectors.toSet());
   }
 
   @Test

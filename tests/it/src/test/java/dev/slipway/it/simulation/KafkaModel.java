@@ -125,6 +125,7 @@ final class KafkaModel {
   /** Checks whether the probe of a server passes. */
   boolean isReady(ServerProcess process) {
     return hasQuorum(process)
+        && (process.isBroker() || !lagging.contains(process.pod))
         && (!process.isBroker()
             || (process.isRegistered
                 && partitions()
@@ -132,6 +133,7 @@ final class KafkaModel {
                         partition ->
                             partition.leader >= 0
                                 && partition.replicas.contains(process.id())
+                                && !partition.adding.contains(process.id())
                                 && !partition.inSync.contains(process.id()))));
   }
 

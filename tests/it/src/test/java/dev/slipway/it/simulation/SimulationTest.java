@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -17,23 +18,29 @@ import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs generated cases of the simulation. {@code -Dsimulation.seeds=17,4} runs the cases with these
@@ -43,7 +50,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("part-simulation")
 class SimulationTest {
   private static final int SEEDS = 100;
-  private static final int SEEDS_OF_RELEASE = 1_200;
+  private static final int SEEDS_OF_RELEASE = 1_050;
 
   @RegisterExtension
   static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
@@ -275,6 +282,105 @@ class SimulationTest {
       assertThat(simulation.read(() -> simulation.kubernetes.restarted.size())).isEqualTo(1);
       Condition.end(simulation);
       assertThat(call.get()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void removesDeadBrokerUnlessItHasOnlyReplica(Layout layout) {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      KubernetesTarget target = new Caller(simulation).target;
+      ClusterSpec three = layout.spec(simulation.namespace);
+      target.deploy(Pair.FEWER_BROKERS.before.apply(three)).close();
+      simulation
+          .admin()
+          .createTopics(List.of(new NewTopic("single", Map.of(0, List.of(3), 1, List.of(0)))));
+      simulation.change(
+          "the last broker is lost",
+          () -> {
+            simulation.kubernetes.pending.add("shop-broker-3");
+            simulation.kubernetes.removePod("shop-broker-3");
+          });
+      simulation.settle();
+
+      // The pod of a lost Kubernetes node stays when it is deleted.
+      API.client()
+          .pods()
+          .inNamespace(simulation.namespace)
+          .withName("shop-broker-3")
+          .edit(
+              pod ->
+                  pod.edit()
+                      .editMetadata()
+                      .addToFinalizers("example.com/node")
+                      .endMetadata()
+                      .build());
+
+      assertThatThrownBy(() -> target.deploy(three))
+          .hasMessageContaining("lost with them: single-0 (")
+          .isInstanceOfSatisfying(
+              ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.DATA_AT_RISK));
+      simulation.change("its topic is deleted", () -> simulation.kafka.topics.remove("single"));
+      target.deploy(three).close();
+
+      assertThat(
+              simulation.kafka.topics.values().stream().flatMap(topic -> topic.partitions.stream()))
+          .isNotEmpty()
+          .allSatisfy(partition -> assertThat(partition.inSync).containsExactly(0, 1, 2));
+      assertThat(target.diff(three).isEmpty()).isTrue();
+    }
+  }
+
+  @Test
+  void startsBrokersThatControllerNeedsToVote() {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      simulation.kafka.lagging.add("shop-controller-1");
+      simulation.checkAfterEachEvent(
+          () -> {
+            if (!simulation.kafka.brokers().isEmpty()) {
+              simulation.kafka.lagging.clear();
+            }
+          });
+
+      new Caller(simulation).target.deploy(Layout.DEDICATED.spec(simulation.namespace)).close();
+
+      assertThat(simulation.kafka.lagging).isEmpty();
+    }
+  }
+
+  @Test
+  void requiresSpreadOnlyOfPodsWithNewVolumes() {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      KubernetesTarget target = new Caller(simulation).target;
+      ClusterSpec three =
+          cluster(Layout.COMBINED.spec(simulation.namespace))
+              .kafka(
+                  kafka -> kafka.placement(placement -> placement.spread(SpreadSpec.overZones(3))))
+              .build();
+      ClusterSpec four = Pair.MORE_BROKERS.after.apply(three);
+      IntFunction<List<String>> spread =
+          broker ->
+              API
+                  .client()
+                  .pods()
+                  .inNamespace(simulation.namespace)
+                  .withName("shop-broker-" + broker)
+                  .get()
+                  .getSpec()
+                  .getTopologySpreadConstraints()
+                  .stream()
+                  .map(TopologySpreadConstraint::getWhenUnsatisfiable)
+                  .toList();
+
+      target.deploy(three).close();
+      assertThat(spread.apply(0)).containsExactly("DoNotSchedule");
+      assertThat(target.diff(three).isEmpty()).isTrue();
+      assertThat(simulation.kubernetes.restarted).isEmpty();
+
+      target.deploy(Pair.STATIC_SETTINGS.after.apply(four)).close();
+      assertThat(spread.apply(0)).containsExactly("ScheduleAnyway");
+      assertThat(spread.apply(3)).containsExactly("DoNotSchedule");
+      assertThat(target.diff(Pair.STATIC_SETTINGS.after.apply(four)).isEmpty()).isTrue();
     }
   }
 

@@ -265,10 +265,15 @@ public final class ListenerAllocator {
           facts.deployed().flatMap(deployed -> ListenerNeeds.of(deployed).of(listener)).stream()
               .allMatch(before -> before.hostSource().equals(Optional.of(nodes)));
       List<Optional<String>> advertised = new ArrayList<>();
+      List<Optional<String>> running = new ArrayList<>();
       for (int broker = 0; broker < inputs.brokers(); broker++) {
         advertised.add(advertisedHost(broker).filter(host -> asBefore));
+        running.add(
+            Optional.ofNullable(
+                facts.placement().get(inputs.names().layout(NodeRole.BROKER).node(broker))));
       }
-      return new NodeAddresses(facts.machines()).allocate(advertised, nodes.preferred());
+      return new NodeAddresses(facts.machines())
+          .allocate(advertised, running, inputs.spec().kafka(), nodes.preferred());
     }
   }
 }

@@ -2,16 +2,23 @@ package dev.slipway.core.planning.internal.address;
 
 import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.facts.MachineFacts.State;
+import dev.slipway.core.internal.layout.NodeSelection;
+import dev.slipway.core.internal.layout.Racks;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NodeAddressType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +29,9 @@ import java.util.stream.Stream;
  * belong to schedulable Kubernetes nodes; the least used ones are preferred. Every Kubernetes node
  * accepts connections at a NodePort, so this distributes the connections of clients, and the
  * failure of one Kubernetes node doesn't make every broker unreachable.
+ *
+ * <p>A new address is that of a Kubernetes node on which brokers may run. If the Kubernetes node of
+ * the broker is known, it is that one, or else one in its zone.
  */
 public final class NodeAddresses {
   private final List<MachineFacts> kubernetesNodes;
@@ -34,22 +44,58 @@ public final class NodeAddresses {
    * Returns the host for each broker; an empty text if there is none.
    *
    * @param advertised the host that each broker advertises at present
+   * @param running the name of the Kubernetes node of each broker that has one
    */
-  List<String> allocate(List<Optional<String>> advertised, NodeAddressType preferred) {
+  List<String> allocate(
+      List<Optional<String>> advertised,
+      List<Optional<String>> running,
+      KafkaSpec kafka,
+      NodeAddressType preferred) {
     List<Optional<String>> kept =
         advertised.stream().map(host -> host.filter(this::isStillValid)).toList();
     if (kept.stream().allMatch(Optional::isPresent)) {
       return kept.stream().flatMap(Optional::stream).toList();
     }
     Map<String, Integer> uses = new LinkedHashMap<>();
-    candidates(kept.stream().flatMap(Optional::stream).toList(), preferred)
+    List<String> all = candidates(kept.stream().flatMap(Optional::stream).toList(), preferred);
+    narrowed(
+            all,
+            node ->
+                NodeSelection.matches(kafka.placement(), node.labels())
+                    && node.admits(kafka.placement().tolerations()))
         .forEach(host -> uses.put(host, 0));
     kept.forEach(host -> host.ifPresent(there -> uses.computeIfPresent(there, (any, n) -> n + 1)));
     List<String> hosts = new ArrayList<>();
-    for (Optional<String> host : kept) {
-      hosts.add(host.orElseGet(() -> leastUsed(uses)));
+    String zone = kafka.rackLabel().orElse(Racks.ZONE);
+    for (int broker = 0; broker < kept.size(); broker++) {
+      List<String> near = nearest(List.copyOf(uses.keySet()), running.get(broker), zone);
+      hosts.add(kept.get(broker).orElseGet(() -> leastUsed(near, uses)));
     }
     return hosts;
+  }
+
+  /** Returns the hosts of a Kubernetes node, or else those in its zone, or else all. */
+  private List<String> nearest(List<String> hosts, Optional<String> name, String zone) {
+    for (MachineFacts own : kubernetesNodes) {
+      if (name.equals(Optional.of(own.name()))) {
+        return narrowed(
+            narrowed(
+                hosts, node -> Objects.equals(node.labels().get(zone), own.labels().get(zone))),
+            own::equals);
+      }
+    }
+    return hosts;
+  }
+
+  /** Returns the hosts of the matching Kubernetes nodes; all if none matches. */
+  private List<String> narrowed(List<String> hosts, Predicate<MachineFacts> matches) {
+    Set<String> addresses =
+        kubernetesNodes.stream()
+            .filter(matches)
+            .flatMap(node -> node.addresses().values().stream().flatMap(List::stream))
+            .collect(Collectors.toSet());
+    List<String> matching = hosts.stream().filter(addresses::contains).toList();
+    return matching.isEmpty() ? hosts : matching;
   }
 
   /**
@@ -60,11 +106,11 @@ public final class NodeAddresses {
     return kubernetesNodes.isEmpty() || !kinds(host).isEmpty();
   }
 
-  private static String leastUsed(Map<String, Integer> uses) {
-    Optional<Map.Entry<String, Integer>> least =
-        uses.entrySet().stream().min(Map.Entry.comparingByValue());
-    least.ifPresent(entry -> entry.setValue(entry.getValue() + 1));
-    return least.map(Map.Entry::getKey).orElse("");
+  private static String leastUsed(List<String> hosts, Map<String, Integer> uses) {
+    Optional<String> least =
+        hosts.stream().min(Comparator.comparing(host -> uses.getOrDefault(host, 0)));
+    least.ifPresent(host -> uses.merge(host, 1, Integer::sum));
+    return least.orElse("");
   }
 
   /**

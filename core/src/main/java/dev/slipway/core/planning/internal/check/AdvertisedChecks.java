@@ -7,6 +7,7 @@ import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.NodeAddressType;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.Endpoint;
@@ -192,6 +193,14 @@ public final class AdvertisedChecks {
       ListenerPlan listener, int index, List<BrokerPlan> brokers, KubernetesFacts facts) {
     NodeAddresses kubernetesNodes = new NodeAddresses(facts.machines());
     String place = place(listener) + ".host";
+    if (inputs.spec().kafka().storage() instanceof StorageSpec.Persistent) {
+      problems.warning(
+          ProblemCode.NODE_ADDRESS_TEMPORARY,
+          place,
+          "addresses of Kubernetes nodes",
+          "hosts that last as long as the volumes: clients lose a broker when its advertised node fails or is replaced",
+          "set DNS names with hostTemplate(...), or use loadBalancerPerBroker() or tlsPassthrough(...)");
+    }
     Set<String> hosts =
         brokers.stream()
             .flatMap(broker -> broker.listeners().get(index).advertised().hostWhenKnown().stream())

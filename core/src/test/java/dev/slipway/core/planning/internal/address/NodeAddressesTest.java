@@ -80,6 +80,38 @@ class NodeAddressesTest {
     return Planner.problems(exposed(NODE_PORT), facts.build());
   }
 
+  private static MachineFacts labelled(MachineFacts node, String key, String value) {
+    return new MachineFacts(
+        node.name(), node.addresses(), node.state(), Map.of(key, value), List.of());
+  }
+
+  @Test
+  void advertisesNodesOnWhichBrokersMayRun() {
+    ClusterSpec pinned =
+        exposed(NODE_PORT).toBuilder()
+            .kafka(kafka -> kafka.placement(placement -> placement.nodeSelector("pool", "kafka")))
+            .build();
+
+    assertThat(hosts(pinned, facts(A, B, labelled(C, "pool", "kafka")))).containsOnly("10.0.0.3");
+  }
+
+  @Test
+  void replacesAddressByOwnNodeOrOneInItsZone() {
+    String zone = "topology.kubernetes.io/zone";
+    KubernetesFacts.Builder facts =
+        facts(
+                labelled(A, zone, "one"),
+                labelled(B, zone, "two"),
+                labelled(C, zone, "two"),
+                labelled(node("d", "10.0.0.4"), zone, "one").withState(State.CORDONED))
+            .placement("kafka-broker-0", "c")
+            .placement("kafka-broker-1", "d")
+            .placement("kafka-broker-2", "b");
+
+    assertThat(hosts(running(facts, "10.0.0.8", "10.0.0.9", "10.0.0.1")))
+        .containsExactly("10.0.0.3", "10.0.0.1", "10.0.0.1");
+  }
+
   @Test
   void skipsCordonedAndNotReadyNodes() {
     assertThat(hosts(facts(A, B.withState(State.NOT_READY), C.withState(State.CORDONED))))

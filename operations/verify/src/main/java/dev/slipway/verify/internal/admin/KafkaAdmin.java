@@ -163,6 +163,15 @@ public final class KafkaAdmin implements ClusterAdmin {
   }
 
   @Override
+  public Optional<String> whyNotInformed(int broker) {
+    try {
+      return new RestartCheck(admin).whyNotInformed(broker);
+    } catch (ExecutionException | TimeoutException e) {
+      return Optional.of(unanswered(e));
+    }
+  }
+
+  @Override
   public Optional<Backlog> backlog(int broker) {
     try {
       return new BacklogReader(admin).read(broker);

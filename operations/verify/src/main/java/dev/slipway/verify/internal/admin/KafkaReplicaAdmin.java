@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -246,18 +247,58 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     return new TopicPartition(partition.topic(), partition.partition());
   }
 
-  /**
-   * Elects the preferred leaders. Partitions whose preferred replica can't lead yet keep their
-   * leader until Kafka balances leaders: with ZooKeeper, only where a broker is not the leader of
-   * more than 10 % of the partitions that prefer it.
-   */
-  private void lead(List<PartitionReplicas> partitions)
-      throws ExecutionException, TimeoutException {
+  @Override
+  public void lead(List<PartitionReplicas> partitions) {
     Set<TopicPartition> keys =
         partitions.stream().map(KafkaReplicaAdmin::key).collect(Collectors.toSet());
-    for (List<TopicPartition> batch : Batches.of(keys)) {
-      // A preferred leader that can't be elected yet is no failure: the response has its error.
-      answer(admin.electLeaders(ElectionType.PREFERRED, Set.copyOf(batch)).partitions());
+    try {
+      for (List<TopicPartition> batch : Batches.of(keys)) {
+        // A preferred leader that can't be elected yet is no failure: the response has its error.
+        answer(admin.electLeaders(ElectionType.PREFERRED, Set.copyOf(batch)).partitions());
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      throw KafkaAdmin.failure(e);
+    }
+  }
+
+  @Override
+  public List<PartitionReplicas> ledBy(int broker) {
+    return select(
+        partition ->
+            partition.replicas().get(0).id() == broker
+                && partition.leader() != null
+                && partition.leader().id() == broker);
+  }
+
+  @Override
+  public List<String> inSyncOnlyOn(Set<Integer> brokers) {
+    return select(
+            partition ->
+                partition.replicas().stream().anyMatch(node -> brokers.contains(node.id()))
+                    && partition.isr().stream().allMatch(node -> brokers.contains(node.id())))
+        .stream()
+        .map(partition -> key(partition).toString())
+        .toList();
+  }
+
+  private List<PartitionReplicas> select(Predicate<TopicPartitionInfo> which) {
+    List<PartitionReplicas> selected = new ArrayList<>();
+    try {
+      for (TopicDescription topic : TopicReader.all(admin)) {
+        for (TopicPartitionInfo partition : topic.partitions()) {
+          if (which.test(partition)) {
+            selected.add(
+                new PartitionReplicas(
+                    topic.name(),
+                    partition.partition(),
+                    partition.replicas().stream().map(Node::id).toList(),
+                    0));
+          }
+        }
+      }
+      return selected;
+    } catch (ExecutionException | TimeoutException e) {
+      throw KafkaAdmin.failure(e);
     }
   }
 

@@ -1,16 +1,45 @@
 package dev.slipway.verify.internal.admin;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** Finds a partition that would have too few replicas in sync while a broker restarts. */
+/** Finds the reasons why the other brokers can't take the place of one that restarts. */
 record RestartCheck(Admin admin) {
+  /** The age of metadata that counts as current. A broker fetches at least twice a second. */
+  private static final long CURRENT_MILLIS = 2_000;
+
+  Optional<String> whyNotInformed(int broker) throws ExecutionException, TimeoutException {
+    QuorumInfo quorum = KafkaAdmin.answer(admin.describeMetadataQuorum().quorumInfo());
+    Map<Integer, Long> caughtUp = new HashMap<>();
+    Stream.concat(quorum.voters().stream(), quorum.observers().stream())
+        .forEach(
+            node ->
+                caughtUp.merge(
+                    node.replicaId(), node.lastCaughtUpTimestamp().orElse(0), Math::max));
+    // All times are those of the leader, which is always caught up.
+    long oldest = Collections.max(caughtUp.values()) - CURRENT_MILLIS;
+    List<Integer> behind =
+        KafkaAdmin.answer(admin.describeCluster().nodes()).stream()
+            .map(Node::id)
+            .filter(id -> id != broker && caughtUp.getOrDefault(id, Long.MIN_VALUE) < oldest)
+            .sorted()
+            .toList();
+    return behind.isEmpty()
+        ? Optional.empty()
+        : Optional.of("brokers " + behind + " lack the current metadata");
+  }
+
   Optional<String> whyNot(int broker) throws ExecutionException, TimeoutException {
     // The minimum matters only for topics with another replica that is not in sync.
     List<TopicDescription> topics =

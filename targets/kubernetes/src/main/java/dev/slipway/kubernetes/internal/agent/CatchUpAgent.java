@@ -2,33 +2,44 @@ package dev.slipway.kubernetes.internal.agent;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Java agent that keeps a file while a broker that has just started lacks records. The probes
- * fail while the file exists, so the PodDisruptionBudget allows no further eviction.
+ * A Java agent that keeps a file while a node that has just started can't take the place of
+ * another: a broker lacks records, or a controller doesn't vote. The probes fail while the file
+ * exists, so the PodDisruptionBudget allows no further eviction. The agent ends if somebody deletes
+ * the file.
  *
  * <p>Partitions without a leader don't count, since nothing can be copied from them. So a cluster
- * starts after a complete outage.
+ * starts after a complete outage. Nor do replicas that a reassignment adds.
  */
 public final class CatchUpAgent {
   private static final String MAIN = "kafka.Kafka ";
@@ -68,7 +79,7 @@ public final class CatchUpAgent {
           .stringPropertyNames()
           .forEach(key -> settings.put(key, properties.getProperty(key)));
       CatchUpAgent agent = new CatchUpAgent(Path.of(marker), settings);
-      agent.mark("its replicas are not checked yet");
+      Files.writeString(agent.marker, "it is not checked yet\n");
       Thread thread = new Thread(agent::run, "slipway-catch-up");
       thread.setDaemon(true);
       thread.start();
@@ -77,10 +88,23 @@ public final class CatchUpAgent {
     }
   }
 
-  /** Returns when the replicas are in sync or can't be checked, and deletes the file. */
+  /** Returns when the node has caught up or can't be checked, and deletes the file. */
   void run() {
     try {
-      int port = awaitPort();
+      String members = System.getProperty("agent.members");
+      // A controller that is added to the quorum becomes a member only when it is ready.
+      if (members != null
+          && ("," + Files.readString(Path.of(members))).contains("," + setting("node.id") + "@")) {
+        awaitVote();
+      }
+      if (!isBroker()) {
+        return;
+      }
+      mark("its replicas are not checked yet");
+      int port = port(setting("inter.broker.listener.name"));
+      while (!isOpen(port)) {
+        Thread.sleep(SHORTEST_PAUSE_MILLIS);
+      }
       Admin admin = Admin.create(clientSettings(port));
       try {
         awaitReplicas(
@@ -88,6 +112,8 @@ public final class CatchUpAgent {
       } finally {
         admin.close(Duration.ZERO);
       }
+    } catch (NoSuchFileException e) {
+      warn(e.getFile() + " was deleted");
     } catch (IOException | ExecutionException | RuntimeException | LinkageError e) {
       warn(e);
     } catch (InterruptedException e) {
@@ -105,26 +131,58 @@ public final class CatchUpAgent {
     return settings.getOrDefault(key, "");
   }
 
-  /**
-   * Returns the entry of the inter-broker listener in a list of listeners, after its last colon.
-   */
-  private String ofListener(String key) {
+  /** Returns the entry of a listener in a list of listeners, after its last colon. */
+  private String ofListener(String name, String key) {
     for (String entry : setting(key).split(",", -1)) {
-      if (entry.startsWith(setting("inter.broker.listener.name") + ":")) {
+      if (entry.startsWith(name + ":")) {
         return entry.substring(entry.lastIndexOf(':') + 1);
       }
     }
-    throw new IllegalArgumentException(key + ": no inter-broker listener");
+    throw new IllegalArgumentException(key + ": no listener " + name);
   }
 
-  private int awaitPort() throws InterruptedException {
-    int port = Integer.parseInt(ofListener("listeners"));
-    while (true) {
-      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        return socket.getPort();
-      } catch (IOException recovering) {
-        Thread.sleep(SHORTEST_PAUSE_MILLIS);
+  private boolean isBroker() {
+    return !setting("process.roles").equals("controller");
+  }
+
+  private int port(String listener) {
+    return Integer.parseInt(ofListener(listener, "listeners"));
+  }
+
+  private static boolean isOpen(int port) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return socket.isConnected();
+    } catch (IOException starting) {
+      return false;
+    }
+  }
+
+  /** Waits until the controller leads or follows as a voter. An observer's log grows, too. */
+  private void awaitVote() throws IOException, InterruptedException {
+    mark("it doesn't vote; if it has lost its volume, the next deployment adds it to the quorum");
+    // Kafka's metrics are in JMX before it opens this port. In a combined node, the broker adds
+    // them.
+    int port =
+        port(
+            isBroker()
+                ? setting("inter.broker.listener.name")
+                : setting("controller.listener.names").split(",", -1)[0]);
+    for (boolean hasStarted = false; Files.exists(marker); ) {
+      try {
+        Object state =
+            ManagementFactory.getPlatformMBeanServer()
+                .getAttribute(new ObjectName("kafka.server:type=raft-metrics"), "current-state");
+        if (state.equals("leader") || state.equals("follower")) {
+          return;
+        }
+      } catch (JMException missing) {
+        if (hasStarted) {
+          warn("Kafka's metrics are not in JMX, so its vote is unknown");
+          return;
+        }
+        hasStarted = isOpen(port);
       }
+      Thread.sleep(SHORTEST_PAUSE_MILLIS);
     }
   }
 
@@ -141,9 +199,11 @@ public final class CatchUpAgent {
             client.putIfAbsent(key, value);
           }
         });
-    client.put("security.protocol", ofListener("listener.security.protocol.map"));
+    String protocol =
+        ofListener(setting("inter.broker.listener.name"), "listener.security.protocol.map");
+    client.put("security.protocol", protocol);
     String mechanism = setting("sasl.mechanism.inter.broker.protocol");
-    if (ofListener("listener.security.protocol.map").startsWith("SASL")) {
+    if (protocol.startsWith("SASL")) {
       client.put("sasl.mechanism", mechanism);
       client.put(
           "sasl.jaas.config",
@@ -188,7 +248,7 @@ public final class CatchUpAgent {
       throws ExecutionException, InterruptedException {
     List<String> names =
         new ArrayList<>(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get());
-    long behind = 0;
+    Set<TopicPartition> behind = new HashSet<>();
     for (int first = 0; first < names.size(); first += TOPICS_IN_REQUEST) {
       for (KafkaFuture<TopicDescription> topic :
           admin
@@ -197,10 +257,11 @@ public final class CatchUpAgent {
               .topicNameValues()
               .values()) {
         try {
-          behind +=
-              topic.get().partitions().stream()
-                  .filter(partition -> isBehind(partition, broker))
-                  .count();
+          for (TopicPartitionInfo partition : topic.get().partitions()) {
+            if (isBehind(partition, broker)) {
+              behind.add(new TopicPartition(topic.get().name(), partition.partition()));
+            }
+          }
         } catch (ExecutionException e) {
           if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
             throw e;
@@ -208,7 +269,30 @@ public final class CatchUpAgent {
         }
       }
     }
-    return behind;
+    if (!behind.isEmpty()) {
+      removeAdded(behind, admin, broker);
+    }
+    return behind.size();
+  }
+
+  /** Removes the replicas that are being added. They count if no controller responds. */
+  private static void removeAdded(Set<TopicPartition> behind, Admin admin, int broker)
+      throws InterruptedException {
+    try {
+      admin
+          .listPartitionReassignments(
+              new ListPartitionReassignmentsOptions().timeoutMs((int) LONGEST_PAUSE_MILLIS))
+          .reassignments()
+          .get()
+          .forEach(
+              (partition, move) -> {
+                if (move.addingReplicas().contains(broker)) {
+                  behind.remove(partition);
+                }
+              });
+    } catch (ExecutionException e) {
+      System.out.println("WARN Reassignments can't be listed: " + e.getCause());
+    }
   }
 
   static boolean isBehind(TopicPartitionInfo partition, int broker) {
@@ -218,11 +302,13 @@ public final class CatchUpAgent {
         && partition.isr().stream().noneMatch(node -> node.id() == broker);
   }
 
+  /** Replaces the text of the file, and fails if the file was deleted. */
   private void mark(String reason) throws IOException {
-    Files.writeString(marker, reason + "\n");
+    Files.writeString(
+        marker, reason + "\n", StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
   }
 
-  private static void warn(Throwable cause) {
-    System.out.println("WARN This broker becomes ready without a check of its replicas: " + cause);
+  private static void warn(Object cause) {
+    System.out.println("WARN This node becomes ready without a complete check: " + cause);
   }
 }

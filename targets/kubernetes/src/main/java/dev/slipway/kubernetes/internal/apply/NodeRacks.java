@@ -117,6 +117,17 @@ public final class NodeRacks {
                 "brokers read " + label + " of their node from them when they start"));
   }
 
+  /** Returns a refusal if brokers depend on the file, and nodes may not be listed. */
+  public List<Change> refusals() {
+    return isCopied() || racks().isPresent()
+        ? List.of()
+        : List.of(
+            new Change(
+                Action.REFUSE,
+                "Racks of Kubernetes nodes",
+                "they can't be read; grant list of nodes"));
+  }
+
   /** Writes the file, if it is needed and outdated. */
   public void update() {
     if (!changes().isEmpty()) {

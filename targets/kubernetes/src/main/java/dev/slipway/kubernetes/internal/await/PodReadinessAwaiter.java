@@ -2,6 +2,9 @@ package dev.slipway.kubernetes.internal.await;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
 import dev.slipway.kubernetes.internal.pods.PodCreationFailure;
@@ -79,7 +82,43 @@ public final class PodReadinessAwaiter {
           Map<String, Pod> pods = watch.pods();
           return nodes.stream()
               .allMatch(
-                  name -> pods.containsKey(name) && (serves(name) || toBeRestarted.contains(name)));
+                  name ->
+                      pods.containsKey(name)
+                          && (serves(name)
+                              || toBeRestarted.contains(name)
+                              || awaitsBroker(name, pods)));
+        });
+  }
+
+  /**
+   * Checks whether a controller may be waiting for a broker. One that has lost its data isn't ready
+   * until a broker has added it to the quorum.
+   */
+  private boolean awaitsBroker(String name, Map<String, Pod> pods) {
+    WorkloadPlan nodes = plan.workloadOf(name);
+    return nodes.role() == NodeRole.CONTROLLER
+        && plan.quorum() instanceof QuorumPlan.Kraft kraft
+        && kraft.canChange()
+        && !kraft.awaitsMembers()
+        && Optional.ofNullable(pods.get(name)).filter(PodHealth::runs).isPresent()
+        && nodes.nodes().stream().filter(node -> serves(node.name())).count() >= nodes.fewest()
+        && PodNames.nodes(plan, NodeRole.BROKER).stream().noneMatch(this::serves);
+  }
+
+  /**
+   * Waits until pods exist.
+   *
+   * @param outdated the names of the pods that are restarted afterwards
+   * @param deleted the uids of pods that don't count
+   */
+  public void existing(Collection<String> nodes, Collection<String> outdated, Set<String> deleted) {
+    toBeRestarted.addAll(outdated);
+    until(
+        () -> {
+          Map<String, Pod> pods = watch.pods();
+          return nodes.stream()
+              .map(pods::get)
+              .allMatch(pod -> pod != null && !deleted.contains(pod.getMetadata().getUid()));
         });
   }
 

@@ -6,6 +6,7 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The default number of replicas has changed, and it is a controller without a volume, but
  *       not the only one.
  *   <li>{@code kubectl rollout restart} was called after the pod was created.
+ *   <li>It has its volume, and is pending with a {@linkplain VolumeSpread required spread}.
  *   <li>It is a broker, and the only ZooKeeper server or controller has no volume and restarts. A
  *       broker that has seen later metadata can't use the new one.
  * </ul>
@@ -130,7 +132,9 @@ public final class OutdatedPods {
       if (pod != null
           && (isOutdated(name, pod.getMetadata().getAnnotations(), wanted)
               || (!alone && defaultReplicasChanged(pod.getMetadata().getAnnotations(), wanted))
-              || precedes(pod, requested))) {
+              || precedes(pod, requested)
+              || (VolumeSpread.keepsPending(pod, observed)
+                  && VolumeSpread.preferring(rendered, role).isPresent()))) {
         outdated.add(name);
       }
     }

@@ -26,6 +26,7 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.internal.step.ListenerUpdater;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ final class AddressUpdate {
       "an address is missing; brokers advertise the last one until a new one is assigned";
   private static final String NOT_ALONE =
       "not only addresses have changed; deploy to apply the changes";
+
+  private static final String AT_START =
+      "an address has changed, and brokers with KRaft or secured() read theirs only when they start; deploy the same specification, which restarts them";
 
   private final TargetContext target;
   private final KubernetesAccess access;
@@ -65,10 +69,17 @@ final class AddressUpdate {
   private Optional<Difference> read() {
     return DeployedSpec.read(
             target, access.plan().name(), PodNames.namespace(access.plan(), NodeRole.BROKER))
-        .map(
-            spec ->
-                new ClusterStateReader(target, requests, applier)
-                    .read(new DeploymentPlanner(spec, target).next().rendered()));
+        .map(spec -> new DeploymentPlanner(spec, target).next().rendered())
+        .map(AddressUpdate::withoutNamespaces)
+        .map(new ClusterStateReader(target, requests, applier)::read);
+  }
+
+  /** Leaves out the namespaces, which a Role can't read. */
+  private static RenderedPlan withoutNamespaces(RenderedPlan rendered) {
+    return new RenderedPlan(
+        rendered.plan(),
+        rendered.manifests(),
+        rendered.objects().stream().filter(object -> !(object instanceof Namespace)).toList());
   }
 
   /** Updates the addresses, and takes the Lease if files have to change. */
@@ -86,7 +97,7 @@ final class AddressUpdate {
       // failed.
       reaching(wanted.plan(), advertising::update);
     } else if (!areOnlyListeners(changes, difference)) {
-      tracker.report("follow", NOT_ALONE);
+      tracker.report("follow", whyNot(wanted.plan()));
     } else {
       try (ClusterLease lease = target.lease(wanted.plan(), ClusterDeployer.purpose(wanted))) {
         if (!lease.awaitOthers(tracker) && lease.take(tracker)) {
@@ -136,7 +147,13 @@ final class AddressUpdate {
     }
     return addresses(wanted).equals(addresses(access.plan()))
         ? List.of()
-        : List.of(new Change(Action.REFUSE, "all brokers", NOT_ALONE));
+        : List.of(new Change(Action.REFUSE, "all brokers", whyNot(wanted)));
+  }
+
+  private String whyNot(ClusterPlan wanted) {
+    return wanted.listenersChangeLive() || addresses(wanted).equals(addresses(access.plan()))
+        ? NOT_ALONE
+        : AT_START;
   }
 
   private static List<List<ListenerEndpoints>> addresses(ClusterPlan plan) {

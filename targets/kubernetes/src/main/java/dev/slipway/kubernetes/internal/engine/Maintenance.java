@@ -45,7 +45,9 @@ public final class Maintenance {
                     .ifPresent(security -> credentials.addAll(security.renewDue(access)));
         renew.accept(plan);
         Optional<NodeRacks> racks = NodeRacks.of(target, plan);
-        List<Change> ofRacks = racks.map(NodeRacks::changes).orElse(List.of());
+        List<Change> ofRacks = new ArrayList<>();
+        racks.map(NodeRacks::changes).ifPresent(ofRacks::addAll);
+        racks.map(NodeRacks::refusals).ifPresent(ofRacks::addAll);
         racks.ifPresent(NodeRacks::update);
         List<Change> addresses = new AddressUpdate(target, access, requests, tracker).run(renew);
         return new Changes(

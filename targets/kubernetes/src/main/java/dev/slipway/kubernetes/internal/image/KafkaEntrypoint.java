@@ -224,6 +224,9 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
   }
 
   private String agent() {
+    if (NodeAgent.checksVote(workload)) {
+      return NodeAgent.CATCH_UP + NodeAgent.VOTE;
+    }
     if (NodeAgent.checksReplicas(workload)) {
       return NodeAgent.CATCH_UP;
     }
@@ -246,9 +249,10 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
 
   @Override
   public String probeCommand(int clientPort) {
-    return isBroker()
-        ? answers(clientPort) + (NodeAgent.checksReplicas(workload) ? NodeAgent.PROBE : "")
-        : grows(workload.folder());
+    return (isBroker() ? answers(clientPort) : grows(workload.folder()))
+        + (NodeAgent.checksReplicas(workload) || NodeAgent.checksVote(workload)
+            ? NodeAgent.PROBE
+            : "");
   }
 
   /**

@@ -31,9 +31,13 @@ public final class NodeAgent {
   /** The JVM option that starts the check of replicas. */
   public static final String CATCH_UP = CLASS_PATH + "=" + MARKER;
 
-  /** The end of a probe, which fails while the broker catches up. */
+  /** The JVM option that adds the check of a controller's vote. */
+  public static final String VOTE =
+      " -Dagent.members=" + ContainerLayout.CONFIG_FOLDER + "/" + StartScript.MEMBERS_FILE;
+
+  /** The end of a probe, which fails while the agent's file exists, even if that is empty. */
   public static final String PROBE =
-      " && { [[ ! -e " + MARKER + " ]] || ! read -r why <" + MARKER + "; }";
+      " && { [[ ! -e " + MARKER + " ]] || { read -r why <" + MARKER + "; false; }; }";
 
   private static final String PACKAGE = "dev.slipway.kubernetes.internal.agent.";
   static final String JSON_LAYOUT = PACKAGE + "JsonLogLayout";
@@ -50,13 +54,26 @@ public final class NodeAgent {
   }
 
   /**
-   * Returns the jar in Base64, by its name. Brokers always have it, since their pods outlive a
-   * change of their number.
+   * Checks whether the nodes wait until they vote. Only such controllers can lose their vote. In a
+   * migration from ZooKeeper, no broker can request it for them.
+   */
+  static boolean checksVote(Workload workload) {
+    return workload.plan().roles().contains(NodeRole.CONTROLLER)
+        && workload.nodes().size() > 1
+        && workload.cluster().spec().migration().isEmpty()
+        && DataValidation.of(workload.cluster()).contains(workload.plan());
+  }
+
+  /**
+   * Returns the jar in Base64, by its name. Brokers and controllers with volumes always have it,
+   * since their pods outlive a change of their number.
    */
   public static Map<String, String> files(Workload workload) {
     boolean isNeeded =
         workload.role() == NodeRole.BROKER
-            || (workload.role() == NodeRole.CONTROLLER && workload.pod().jsonLogs());
+            || (workload.role() == NodeRole.CONTROLLER
+                && (workload.pod().jsonLogs()
+                    || DataValidation.of(workload.cluster()).contains(workload.plan())));
     return isNeeded ? Map.of(FILE, JAR) : Map.of();
   }
 

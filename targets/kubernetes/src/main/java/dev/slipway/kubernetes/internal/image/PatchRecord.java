@@ -23,6 +23,11 @@ public final class PatchRecord {
     return paths;
   }
 
+  /** Checks whether a patch has changed a field, or one below it. */
+  public static boolean has(HasMetadata object, String field) {
+    return of(object).stream().anyMatch(path -> path.startsWith(field));
+  }
+
   /** Returns the patched fields of an object, each with its value. */
   public static List<String> values(HasMetadata object, KubernetesSerialization serialization) {
     Map<String, String> fields = JsonLeaves.of(serialization.convertValue(object, JsonNode.class));

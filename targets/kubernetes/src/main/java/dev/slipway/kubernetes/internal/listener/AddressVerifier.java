@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.listener;
 
 import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.plan.AddressSource;
+import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
@@ -19,6 +20,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,15 +32,16 @@ import java.util.stream.Stream;
  * Verifies that new advertised addresses lead to the right brokers, by connecting to them from this
  * JVM.
  */
-final class AddressVerifier {
+public final class AddressVerifier {
   private static final Duration ANSWER = Duration.ofSeconds(3);
+  private static final Duration QUICK_ANSWER = Duration.ofSeconds(1);
   private static final Duration FIRST_ANSWER = Duration.ofMillis(100);
 
   private final NodeRequests nodes;
   private final ClusterPlan plan;
   private final ProgressTracker tracker;
 
-  AddressVerifier(KubernetesAccess access, ProgressTracker tracker) {
+  public AddressVerifier(KubernetesAccess access, ProgressTracker tracker) {
     this.nodes = access.nodes();
     this.plan = access.plan();
     this.tracker = tracker;
@@ -91,6 +94,37 @@ final class AddressVerifier {
     }
   }
 
+  /**
+   * Runs the restart of a broker, and waits for those of its external addresses that could be
+   * reached from here before. A load balancer or a proxy may notice a ready pod late.
+   *
+   * @throws NotReadyException if such an address does not respond in time
+   */
+  public void keepReachable(BrokerPlan broker, Runnable restart) {
+    Map<ListenerPlan, Endpoint> reached = new LinkedHashMap<>();
+    for (ListenerPlan listener : plan.listeners()) {
+      // The address of the broker's own Kubernetes node changes if the pod moves.
+      if (listener.opensOutside()
+          && listener.allotment().filter(given -> given.needs().machineOfOwn()).isEmpty()) {
+        planned(broker.id(), listener)
+            .filter(
+                address ->
+                    whyNot(broker.id(), listener, address, QUICK_ANSWER, admitsAdmin(listener))
+                        .isEmpty())
+            .ifPresent(address -> reached.put(listener, address));
+      }
+    }
+    restart.run();
+    reached.forEach(
+        (listener, address) ->
+            prove(
+                broker.id(),
+                listener,
+                address,
+                admitsAdmin(listener),
+                "; it did before its restart, so the next broker was not restarted\n  fix: repair the load balancer or proxy, and check it with verify() before you deploy again"));
+  }
+
   private Optional<Endpoint> planned(int broker, ListenerPlan listener) {
     return plan.broker(broker).listener(listener.kafkaName()).advertised().whenKnown();
   }
@@ -124,16 +158,18 @@ final class AddressVerifier {
             && listener.security().protocol().equals(now.protocols().get(listener.kafkaName()))
             && listener.allotment().filter(given -> given.needs().hostPort()).isEmpty();
     if (hasRestarted || isOpen) {
-      boolean admitsAdmin =
-          SaslUsers.admitsAdmin(plan, listener)
-              && SecurityPlan.of(plan).stream()
-                  .allMatch(security -> security.admitsAdmin(listener));
+
       prove(
           broker,
           listener,
           address,
-          admitsAdmin && (hasRestarted || !listener.security().encrypts()));
+          admitsAdmin(listener) && (hasRestarted || !listener.security().encrypts()));
     }
+  }
+
+  private boolean admitsAdmin(ListenerPlan listener) {
+    return SaslUsers.admitsAdmin(plan, listener)
+        && SecurityPlan.of(plan).stream().allMatch(security -> security.admitsAdmin(listener));
   }
 
   /**
@@ -153,6 +189,19 @@ final class AddressVerifier {
    * anywhere yet, the packets are dropped, and TCP sends them again only after a second.
    */
   private void prove(int broker, ListenerPlan listener, Endpoint address, boolean identifies) {
+    prove(
+        broker,
+        listener,
+        address,
+        identifies,
+        (plan.listenersChangeLive()
+                ? "; the brokers run, and don't advertise it"
+                : "; brokers that haven't restarted keep their addresses")
+            + "\n  fix: make it reachable from this computer, then deploy again; if it is unreachable on purpose, first deploy without the old exposure");
+  }
+
+  private void prove(
+      int broker, ListenerPlan listener, Endpoint address, boolean identifies, String stateAndFix) {
     Iterator<Duration> patience =
         Stream.iterate(
                 FIRST_ANSWER, last -> last.compareTo(ANSWER) < 0 ? last.multipliedBy(2) : ANSWER)
@@ -175,12 +224,7 @@ final class AddressVerifier {
               + broker
               + " from here: "
               + why.get()
-              + (plan.listenersChangeLive()
-                  ? "; the brokers run, and don't advertise it"
-                  : "; brokers that haven't restarted keep their addresses")
-              + "\n  fix: make it reachable from"
-              + " this computer, then deploy again; if it is unreachable on purpose, first deploy"
-              + " without the old exposure",
+              + stateAndFix,
           List.of());
     }
   }

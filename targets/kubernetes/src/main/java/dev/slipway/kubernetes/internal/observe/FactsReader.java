@@ -119,7 +119,7 @@ public final class FactsReader {
     if (requiresNodes.test(needs)) {
       kubernetesNodes().forEach(facts::machine);
     }
-    if (needs.placement()) {
+    if (needs.placement() || (requiresNodes.test(needs) && running.spec().isPresent())) {
       placement(spec).forEach(facts::placement);
     }
     if (needs.hostPorts()) {

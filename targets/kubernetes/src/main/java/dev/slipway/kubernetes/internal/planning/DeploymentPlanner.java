@@ -116,7 +116,9 @@ public final class DeploymentPlanner {
   }
 
   public RenderedPlan render(ClusterPlan plan) {
-    return RenderedPlan.of(plan, target.version(), target.providers(), target.options().patches());
+    return VolumeSpread.withVolumes(
+        RenderedPlan.of(plan, target.version(), target.providers(), target.options().patches()),
+        target);
   }
 
   public MeshInspection mesh(RenderedPlan rendered) {

@@ -22,6 +22,11 @@ record CombinedRestartPolicy(ControllerRestartPolicy controllers, BrokerRestartP
   }
 
   @Override
+  public void restart(NodePlan node, Runnable restart) {
+    brokers.restart(node, restart);
+  }
+
+  @Override
   public void close() {
     controllers.close();
     brokers.close();

@@ -11,6 +11,6 @@ public interface PreRestartHook {
   /** Prepares the restart of a node that serves, such as by copying partitions to other brokers. */
   void beforeRestart(WorkloadPlan workload);
 
-  /** Prepares this node immediately before its restart. */
-  void beforeRestart(NodePlan node);
+  /** Prepares this node, runs its restart, and returns when clients can reach it as before. */
+  void around(NodePlan node, Runnable restart);
 }

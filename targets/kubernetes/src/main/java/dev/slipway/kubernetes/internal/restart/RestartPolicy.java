@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.restart;
 
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import java.util.Optional;
@@ -25,7 +26,9 @@ sealed interface RestartPolicy extends AutoCloseable
       case ZOOKEEPER -> ZooKeeperRestartPolicy.of(access, serves);
       case CONTROLLER -> ControllerRestartPolicy.of(access);
       case BROKER -> {
-        BrokerRestartPolicy brokers = new BrokerRestartPolicy(access.admin());
+        BrokerRestartPolicy brokers =
+            new BrokerRestartPolicy(
+                access.admin(), access.plan().quorum() instanceof QuorumPlan.Kraft);
         yield workload.roles().contains(NodeRole.CONTROLLER)
             ? new CombinedRestartPolicy(ControllerRestartPolicy.of(access), brokers)
             : brokers;
@@ -54,6 +57,11 @@ sealed interface RestartPolicy extends AutoCloseable
 
   /** Returns the reason why a node must not be restarted at the moment; empty if it may be. */
   Optional<String> whyNotNow(NodePlan node);
+
+  /** Runs the restart of a node, and gives the node its former work back. */
+  default void restart(NodePlan node, Runnable restart) {
+    restart.run();
+  }
 
   @Override
   void close();

@@ -110,10 +110,7 @@ public final class RollingRestart {
             policy,
             // Applications may have created topics with one replica since the last restart.
             () -> precautions.beforeRestart(workload),
-            node -> {
-              precautions.beforeRestart(node);
-              restart(workload, List.of(node));
-            });
+            node -> precautions.around(node, () -> restart(workload, List.of(node))));
       }
     }
   }

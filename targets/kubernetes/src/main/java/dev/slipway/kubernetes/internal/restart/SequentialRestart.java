@@ -46,7 +46,7 @@ final class SequentialRestart {
     for (NodePlan node : ordered) {
       precautions.run();
       awaitTurn(node, policy);
-      restart.accept(node);
+      policy.restart(node, () -> restart.accept(node));
     }
   }
 

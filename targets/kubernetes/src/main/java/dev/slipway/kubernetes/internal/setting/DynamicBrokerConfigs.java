@@ -121,7 +121,7 @@ public final class DynamicBrokerConfigs {
   }
 
   private Map<Integer, Map<String, SettingInForce>> inForce(Map<String, String> files) {
-    return admin.settings(files.keySet(), plan.brokers().stream().map(BrokerPlan::id).toList());
+    return admin.settings(files.keySet(), running());
   }
 
   private static Map<String, String> differing(
@@ -188,12 +188,15 @@ public final class DynamicBrokerConfigs {
    * state: then it logs an error and keeps its old value.
    */
   private List<String> unableToTake(Map<String, String> changes) {
-    List<Integer> ids = plan.brokers().stream().map(BrokerPlan::id).toList();
+    List<Integer> ids = running();
     Deadline.Attempt<List<String>, RuntimeException> check =
         () -> {
           Map<Integer, Map<String, SettingInForce>> inForce = admin.settings(changes.keySet(), ids);
           return plan.brokers().stream()
-              .filter(broker -> !isInForce(changes, inForce.getOrDefault(broker.id(), Map.of())))
+              .filter(
+                  broker ->
+                      ids.contains(broker.id())
+                          && !isInForce(changes, inForce.getOrDefault(broker.id(), Map.of())))
               .map(BrokerPlan::name)
               .toList();
         };

@@ -56,6 +56,7 @@ final class ApplyStatefulSets implements DeploymentStep {
       workloads = ofBrokers.getOrDefault(true, List.of());
     }
     context.applier().apply(workloads);
+    SpreadRelaxation.run(rollout);
     rollout.decommission().awaitTermination(rollout.access(), pods.watch());
     context
         .tracker()

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
@@ -22,21 +23,26 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationK
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The removal of brokers. Before they end, their partitions move to the other brokers, since
  * Kubernetes ends them regardless of the replicas that they have.
  */
 public final class BrokerDecommission {
+  private static final int MOST_PARTITIONS = 50;
+
   private final ClusterPlan there;
   private final ClusterPlan next;
   private final Scaling scaling;
@@ -45,6 +51,9 @@ public final class BrokerDecommission {
   private final ProgressTracker tracker;
   private final ReplicationThrottle throttle;
   private final boolean losesRecords;
+
+  /** The ids of the brokers to be removed that were down during the drain. */
+  private final Set<Integer> dead = ConcurrentHashMap.newKeySet();
 
   private BrokerDecommission(
       ClusterPlan there,
@@ -111,36 +120,69 @@ public final class BrokerDecommission {
         admin -> {
           ReplicaAdmin replicas = admin.replicas();
           List<PartitionReplicas> partitions = replicas.partitions();
-          requireServing(partitions, replicas.racks());
+          Map<Integer, String> serving = replicas.racks();
+          requireServing(serving);
+          requireReplicas(replicas, serving);
+          requireRacks(serving);
           requireCapacity(new TemporaryReplicas(replicas, throttle, tracker).asBefore(partitions));
           requireMemory(partitions);
         });
   }
 
-  /**
-   * Checks that brokers serve. A broker that is down may have the only replica of a partition, and
-   * can't receive replicas.
-   */
-  private void requireServing(List<PartitionReplicas> partitions, Map<Integer, String> serving) {
+  /** Checks that the remaining brokers serve, since they receive replicas. */
+  private void requireServing(Map<Integer, String> serving) {
     List<Integer> away =
-        scaling.layout().ids(scaling.currentReplicas()).stream()
-            .filter(broker -> !serving.containsKey(broker))
-            .filter(
-                broker ->
-                    !scaling.isRemoved(broker)
-                        || partitions.stream()
-                            .anyMatch(partition -> partition.brokers().contains(broker)))
-            .toList();
+        next.brokerIds().stream().filter(broker -> !serving.containsKey(broker)).toList();
     if (!away.isEmpty()) {
       throw new ApplyException(
           FailureCode.NODES_NOT_READY,
           context()
               + "brokers "
               + away
-              + " don't serve (expected: all do, since partitions move between them); nothing was"
-              + " changed\n  fix: start them, or deploy "
-              + scaling.currentReplicas()
-              + " brokers first");
+              + " don't serve (expected: all remaining ones do, since partitions move to them); nothing was changed\n  fix: start them. To replace one whose volume is lost, delete its claim and its pod");
+    }
+  }
+
+  /** Checks that the partitions of brokers that are down can be copied from other brokers. */
+  private void requireReplicas(ReplicaAdmin replicas, Map<Integer, String> serving) {
+    Set<Integer> down = new TreeSet<>(scaling.leaving());
+    down.removeAll(serving.keySet());
+    List<String> lost = down.isEmpty() ? List.of() : replicas.inSyncOnlyOn(down);
+    if (!lost.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.DATA_AT_RISK,
+          context()
+              + "brokers "
+              + down
+              + " are down, and these partitions would be lost with them: "
+              + ShortList.of(lost.stream().sorted().toList(), MOST_PARTITIONS)
+              + " (expected: a replica in sync on another broker); nothing was changed\n  fix: start the brokers. If their data is gone, delete their claims and pods, so that they start empty, or elect other replicas with kafka-leader-election.sh --election-type unclean");
+    }
+  }
+
+  /**
+   * Returns the racks that lose their last broker, unless each remaining one has a rack of its own.
+   */
+  static Set<String> emptiedRacks(Map<Integer, String> racks, List<Integer> remaining) {
+    Set<String> kept = remaining.stream().map(racks::get).collect(Collectors.toSet());
+    Set<String> emptied = new TreeSet<>(racks.values());
+    emptied.removeIf(rack -> kept.contains(rack) || kept.size() == remaining.size());
+    return emptied;
+  }
+
+  private void requireRacks(Map<Integer, String> serving) {
+    Set<String> emptied = emptiedRacks(serving, next.brokerIds());
+    if (next.spec().kafka().rackLabel().isPresent() && !emptied.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.UNSUPPORTED_CHANGE,
+          context()
+              + "without brokers "
+              + scaling.leaving()
+              + ", the racks "
+              + emptied
+              + " would have no broker (expected: each keeps one); the racks by broker are "
+              + serving
+              + "; nothing was changed\n  fix: remove fewer brokers, or first move a remaining one to such a rack: delete its claim and its pod while only nodes of that rack are schedulable");
     }
   }
 
@@ -210,6 +252,8 @@ public final class BrokerDecommission {
           new TemporaryReplicas(replicas, throttle, tracker).takeBack();
           AddedReplicas.lowerMinimum(there, next, admin, tracker);
           List<Integer> leaving = scaling.leaving();
+          dead.addAll(leaving);
+          dead.removeAll(replicas.racks().keySet());
           throttle
               .notes()
               .write(
@@ -285,12 +329,19 @@ public final class BrokerDecommission {
         .toList();
   }
 
+  /** Checks whether a pod is that of a removed broker that was down. */
+  boolean isDead(String pod) {
+    return dead.stream().map(scaling::pod).anyMatch(pod::equals);
+  }
+
   private void awaitDeletion(List<Integer> leaving, PodWatch watch) {
     try {
       boolean gone =
           watch.await(
               tracker.left(),
-              () -> leaving.stream().map(scaling::pod).noneMatch(watch.pods()::containsKey));
+              () ->
+                  leaving.stream()
+                      .allMatch(broker -> hasEnded(broker, watch.pods().get(scaling.pod(broker)))));
       if (!gone) {
         throw new NotReadyException(
             context() + "pods of brokers " + leaving + " still exist", List.of());
@@ -298,6 +349,13 @@ public final class BrokerDecommission {
     } catch (InterruptedException e) {
       throw PodWatch.interrupted(there.name(), e);
     }
+  }
+
+  /**
+   * Checks whether a broker has ended. A pod on a lost Kubernetes node stays until that is deleted.
+   */
+  private boolean hasEnded(int broker, @Nullable Pod pod) {
+    return pod == null || (pod.isMarkedForDeletion() && dead.contains(broker));
   }
 
   /**
@@ -322,7 +380,12 @@ public final class BrokerDecommission {
           moves(gone.getOrDefault(false, List.of()), replicas.racks(), leaving),
           tracker,
           left -> {});
-      leaving.forEach(replicas::forget);
+      tracker.whenBrokersRespond(
+          "drain",
+          () -> {
+            leaving.forEach(replicas::forget);
+            return true;
+          });
       throttle.notes().write(AnnotationKey.LEAVING, Set.of());
     } catch (IllegalStateException | IllegalArgumentException e) {
       tracker.report("drain", "brokers " + leaving + " are still registered: " + e.getMessage());

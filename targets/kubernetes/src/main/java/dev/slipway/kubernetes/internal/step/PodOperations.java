@@ -34,6 +34,7 @@ public record PodOperations(
     ClusterPlan plan = rollout.plan();
     PodWatch watch = PodWatch.open(context.client(), plan.name(), PodNames.namespaces(plan));
     Optional<NodeRacks> racks = NodeRacks.of(context.target(), plan);
+    RejoiningControllers controllers = new RejoiningControllers(rollout.access(), context);
     PodReadinessAwaiter readiness =
         new PodReadinessAwaiter(
             plan,
@@ -46,7 +47,10 @@ public record PodOperations(
                 watch,
                 context.tracker(),
                 rollout.difference().pods().isEmpty()),
-            pods -> racks.ifPresent(file -> file.updateFor(pods)));
+            pods -> {
+              racks.ifPresent(file -> file.updateFor(pods));
+              controllers.poll(pods);
+            });
     return new PodOperations(
         rollout.difference(),
         watch,

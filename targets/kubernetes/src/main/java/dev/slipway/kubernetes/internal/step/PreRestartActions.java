@@ -12,6 +12,7 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.listener.AddressVerifier;
 import dev.slipway.kubernetes.internal.listener.DynamicListeners;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
@@ -30,6 +31,7 @@ import java.util.List;
  *   <li>Topics get enough replicas to accept records while one broker is down.
  *   <li>Partitions that only one broker has are copied to another one if brokers have no volumes.
  *   <li>New addresses of the brokers must work before the next one gives up its old address.
+ *   <li>An external address that works before a restart must work again before the next one.
  *   <li>The dynamic listeners of a broker are deleted if it has to start with those in its new
  *       file. Otherwise, it could advertise an address that another broker has meanwhile, and Kafka
  *       refuses to start that one.
@@ -66,7 +68,16 @@ public record PreRestartActions(
   }
 
   @Override
-  public void beforeRestart(NodePlan node) {
+  public void around(NodePlan node, Runnable restart) {
+    beforeRestart(node);
+    if (node instanceof BrokerPlan broker) {
+      new AddressVerifier(access, tracker).keepReachable(broker, restart);
+    } else {
+      restart.run();
+    }
+  }
+
+  private void beforeRestart(NodePlan node) {
     ClusterPlan plan = access.plan();
     if (node instanceof BrokerPlan
         && !plan.listenersChangeLive()

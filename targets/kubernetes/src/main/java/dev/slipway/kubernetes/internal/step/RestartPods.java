@@ -121,8 +121,13 @@ final class RestartPods implements DeploymentStep {
         new ExemptNodes(rollout.context().client(), workload).write(Set.of());
       }
     }
+
     pods.readiness().serving();
-    pods.readiness().gone(ControllerRemoval.of(rollout.difference()).pods());
+    pods.readiness()
+        .gone(
+            ControllerRemoval.of(rollout.difference()).pods().stream()
+                .filter(pod -> !rollout.decommission().isDead(pod))
+                .toList());
   }
 
   private static void restartServers(WorkloadPlan servers, List<String> outdated, Rollout rollout) {

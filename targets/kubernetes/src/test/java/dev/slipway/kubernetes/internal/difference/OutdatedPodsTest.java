@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.SpreadSpec;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -12,13 +15,16 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OutdatedPodsTest {
@@ -61,6 +67,49 @@ class OutdatedPodsTest {
     assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, NO_OBJECTS)).isEmpty();
   }
 
+  @Test
+  void includesPendingPodWithVolumeAndRequiredSpread() {
+    RenderedPlan rendered =
+        render(
+            kraft ->
+                kraft
+                    .controllers(3)
+                    .storage(StorageSpec.persistent("1Gi"))
+                    .placement(placement -> placement.spread(SpreadSpec.overZones(3))),
+            3);
+    Map<String, Pod> pods = pods(rendered);
+    pods.values()
+        .forEach(
+            pod ->
+                pod.setSpec(
+                    rendered
+                        .set(NodeRole.CONTROLLER)
+                        .orElseThrow()
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec()));
+    pods.computeIfPresent(
+        "orders-controller-0",
+        (name, pod) -> pod.edit().editSpec().withNodeName("a").endSpec().build());
+    ExistingObjects claims =
+        ExistingObjects.of(
+            Stream.of(0, 1)
+                .map(
+                    ordinal ->
+                        new PersistentVolumeClaimBuilder()
+                            .withNewMetadata()
+                            .withName("data-orders-controller-" + ordinal)
+                            .endMetadata()
+                            .withNewStatus()
+                            .withPhase("Bound")
+                            .endStatus()
+                            .build())
+                .toList());
+
+    assertThat(OutdatedPods.of(rendered, NodeRole.CONTROLLER, pods, claims))
+        .containsExactly("orders-controller-1");
+  }
+
   private static Pod restarted(Pod pod, String at) {
     return pod.edit()
         .editMetadata()
@@ -70,10 +119,14 @@ class OutdatedPodsTest {
   }
 
   private static RenderedPlan render(int controllers, int brokers) {
+    return render(kraft -> kraft.controllers(controllers), brokers);
+  }
+
+  private static RenderedPlan render(Consumer<KraftSpec.Builder> controllers, int brokers) {
     ClusterSpec spec =
         ClusterSpec.builder()
             .name("orders")
-            .kraft(kraft -> kraft.controllers(controllers))
+            .kraft(controllers)
             .kafka(kafka -> kafka.brokers(brokers))
             .build();
     return RenderedPlan.of(
@@ -91,7 +144,9 @@ class OutdatedPodsTest {
                 Function.identity(),
                 name ->
                     new PodBuilder()
-                        .withMetadata(set.getSpec().getTemplate().getMetadata())
+                        .withNewMetadataLike(set.getSpec().getTemplate().getMetadata())
+                        .withName(name)
+                        .endMetadata()
                         .build()));
   }
 }

@@ -30,7 +30,7 @@ class RestartPolicyTest {
   @Test
   void retriesUntilControllerIsKnown() {
     try (RestartPolicy policy =
-        new BrokerRestartPolicy(new FailingClusterAdmin(2, REQUEST_FAILED))) {
+        new BrokerRestartPolicy(new FailingClusterAdmin(2, REQUEST_FAILED), false)) {
       assertThat(last(policy, messages::add)).isEqualTo(7);
     }
     assertThat(messages).containsExactly(REQUEST_FAILED, REQUEST_FAILED);
@@ -39,7 +39,7 @@ class RestartPolicyTest {
   @Test
   void failsWithoutResponseFromBrokers() {
     try (RestartPolicy policy =
-        new BrokerRestartPolicy(new FailingClusterAdmin(9, REQUEST_FAILED))) {
+        new BrokerRestartPolicy(new FailingClusterAdmin(9, REQUEST_FAILED), false)) {
       assertThatThrownBy(() -> last(policy, RestartPolicyTest::giveUp)).hasMessage(REQUEST_FAILED);
     }
   }
@@ -47,7 +47,7 @@ class RestartPolicyTest {
   @Test
   void delaysRestartOfRequiredBroker() {
     FailingClusterAdmin admin = new FailingClusterAdmin(1, "partition p");
-    try (RestartPolicy policy = new BrokerRestartPolicy(admin)) {
+    try (RestartPolicy policy = new BrokerRestartPolicy(admin, false)) {
       assertThat(policy.whyNotNow(BROKER)).contains("broker 4: partition p");
       assertThat(policy.whyNotNow(BROKER)).isEmpty();
     }

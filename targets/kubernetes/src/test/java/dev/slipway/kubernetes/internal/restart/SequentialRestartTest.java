@@ -80,7 +80,7 @@ class SequentialRestartTest {
     new SequentialRestart("orders", tracker)
         .restartAll(
             Stream.of(ids).map(SequentialRestartTest::broker).toList(),
-            new BrokerRestartPolicy(admin),
+            new BrokerRestartPolicy(admin, false),
             () -> {},
             node -> restarted.add(node.name()));
   }

@@ -41,4 +41,18 @@ class BrokerDecommissionTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("orders-0 on [0, 1, 2] (expected: at most 2 replicas)");
   }
+
+  @Test
+  void findsRacksThatLoseTheirLastBroker() {
+    assertThat(
+            BrokerDecommission.emptiedRacks(
+                Map.of(0, "a", 1, "b", 2, "a", 3, "c"), List.of(0, 1, 2)))
+        .containsExactly("c");
+    assertThat(
+            BrokerDecommission.emptiedRacks(
+                Map.of(0, "a", 1, "b", 2, "c", 3, "a"), List.of(0, 1, 2)))
+        .isEmpty();
+    assertThat(BrokerDecommission.emptiedRacks(Map.of(0, "a", 1, "b", 2, "c"), List.of(0, 1)))
+        .isEmpty();
+  }
 }

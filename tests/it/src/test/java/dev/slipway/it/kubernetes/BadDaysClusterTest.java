@@ -1,0 +1,282 @@
+package dev.slipway.it.kubernetes;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.SpreadSpec;
+import dev.slipway.junit5.change.Ledger;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.Until;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Takes one cluster through failures between Slipway and Kubernetes, while a client writes. */
+@Tag("cluster")
+@Tag("part-failures")
+@Order(1)
+class BadDaysClusterTest {
+  private static final String NAME = "bad-days";
+
+  /** The label of the Kubernetes nodes that this cluster can use. So no other test loses a zone. */
+  private static final String AVAILABLE = "slipway.test/bad-days";
+
+  @RegisterExtension private final RealCluster real = RealCluster.connect();
+
+  private static ClusterSpec spec(int brokers, int requests) {
+    return cluster(NAME)
+        .kraft(
+            kraft ->
+                kraft
+                    .controllers(3)
+                    .storage(persistent("1Gi"))
+                    .resources(resources -> resources.heap("192Mi")))
+        .kafka(
+            kafka ->
+                kafka
+                    .brokers(brokers)
+                    .version("3.9.2")
+                    .storage(persistent("1Gi"))
+                    .resources(resources -> resources.heap("320Mi"))
+                    .placement(
+                        placement ->
+                            placement
+                                .spread(SpreadSpec.overZones(3))
+                                .nodeSelector(AVAILABLE, "true"))
+                    .setting("auto.leader.rebalance.enable", "false")
+                    .setting("replica.fetch.max.bytes", "100")
+                    .setting("queued.max.requests", Integer.toString(requests)))
+        .expose(loadBalancerPerBroker())
+        .build();
+  }
+
+  @Test
+  void losesNoRecord(@TempDir Path folder) throws Exception {
+    real.registerNamespace(NAME);
+    List<String> nodes =
+        real.client().nodes().list().getItems().stream()
+            .map(node -> node.getMetadata().getName())
+            .toList();
+    nodes.forEach(node -> setAvailable(node, true));
+    try (KubernetesDeployment kafka = real.target().deploy(spec(4, 500));
+        Ledger ledger = Ledger.open(kafka);
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      assertThat(real.target().diff(spec(4, 500)).isEmpty()).isTrue();
+      restartsBrokerWhileOtherZoneIsDown(admin);
+      ledger.awaitMore(100);
+      allowsNoEvictionWhileControllerObserves(admin);
+      removesBrokerWithoutVolume(admin);
+      ledger.awaitMore(100);
+      continuesKilledRestart(folder, admin);
+      ledger.awaitMore(100);
+      ledger.check();
+    } finally {
+      nodes.forEach(node -> setAvailable(node, false));
+    }
+  }
+
+  /** Restarts a broker of the fullest zone, which also waits for a replica that is being added. */
+  private void restartsBrokerWhileOtherZoneIsDown(Admin admin) throws Exception {
+    Map<String, List<Integer>> brokers =
+        IntStream.range(0, 4)
+            .boxed()
+            .collect(
+                Collectors.groupingBy(id -> pod("broker-" + id).get().getSpec().getNodeName()));
+    assertThat(brokers.values()).extracting(List::size).containsExactlyInAnyOrder(2, 1, 1);
+    List<Integer> pair =
+        brokers.values().stream().filter(ids -> ids.size() == 2).findFirst().orElseThrow();
+    String lost =
+        brokers.keySet().stream()
+            .filter(node -> !pair.equals(brokers.get(node)))
+            .findFirst()
+            .orElseThrow();
+    beginSlowMove(admin, pair.get(1), pair.get(0));
+
+    setAvailable(lost, false);
+    PodResource survivor = pod("broker-" + pair.get(0));
+    String former = survivor.get().getMetadata().getUid();
+    survivor.delete();
+
+    Until.met(() -> isNew(survivor, former) && survivor.isReady());
+    assertThat(admin.listPartitionReassignments().reassignments().get()).hasSize(1);
+    setAvailable(lost, true);
+    admin.deleteTopics(List.of("moving")).all().get();
+  }
+
+  private void beginSlowMove(Admin admin, int from, int to) throws Exception {
+    admin
+        .createTopics(
+            List.of(
+                new NewTopic("moving", Map.of(0, List.of(from)))
+                    .configs(
+                        Map.of(
+                            "min.insync.replicas",
+                            "1",
+                            "leader.replication.throttled.replicas",
+                            "*"))))
+        .all()
+        .get();
+    admin
+        .incrementalAlterConfigs(
+            Map.of(
+                new ConfigResource(ConfigResource.Type.BROKER, ""),
+                List.of(
+                    new AlterConfigOp(
+                        new ConfigEntry("leader.replication.throttled.rate", "1"),
+                        AlterConfigOp.OpType.SET))))
+        .all()
+        .get();
+    try (KubernetesDeployment kafka = real.target().attach(NAME);
+        KafkaProducer<String, String> producer =
+            new KafkaProducer<>(
+                kafka.clientSettings(), new StringSerializer(), new StringSerializer())) {
+      for (int record = 0; record < 100; record++) {
+        producer.send(new ProducerRecord<>("moving", "x".repeat(1_000))).get();
+      }
+    }
+    admin
+        .alterPartitionReassignments(
+            Map.of(
+                new TopicPartition("moving", 0),
+                Optional.of(new NewPartitionReassignment(List.of(from, to)))))
+        .all()
+        .get();
+  }
+
+  private void allowsNoEvictionWhileControllerObserves(Admin admin) throws Exception {
+    String former = pod("controller-1").get().getMetadata().getUid();
+    claim("controller-1").delete();
+    pod("controller-1").delete();
+    Until.met(
+        () ->
+            real
+                .client()
+                .v1()
+                .events()
+                .inNamespace(NAME)
+                .withField("involvedObject.name", NAME + "-controller-1")
+                .list()
+                .getItems()
+                .stream()
+                .anyMatch(
+                    event ->
+                        !former.equals(event.getInvolvedObject().getUid())
+                            && String.valueOf(event.getMessage()).contains("it doesn't vote")));
+    assertThat(admin.describeMetadataQuorum().quorumInfo().get().observers())
+        .anyMatch(observer -> observer.replicaId() == 10_001);
+
+    assertThat(pod("controller-1").isReady()).isFalse();
+    assertThat(pod("controller-0").evict()).isFalse();
+    real.target().deploy(spec(4, 500)).close();
+    assertThat(pod("controller-1").isReady()).isTrue();
+  }
+
+  private void removesBrokerWithoutVolume(Admin admin) throws Exception {
+    List<String> nodes =
+        real.client().nodes().list().getItems().stream()
+            .map(node -> node.getMetadata().getName())
+            .toList();
+    nodes.forEach(node -> setAvailable(node, false));
+    claim("broker-3").delete();
+    pod("broker-3").delete();
+    Until.met(() -> admin.describeCluster().nodes().get().size() == 3);
+
+    real.target().deploy(spec(3, 500)).close();
+
+    nodes.forEach(node -> setAvailable(node, true));
+    assertThat(pod("broker-3").get()).isNull();
+    Until.met(
+        () ->
+            partitions(admin)
+                .allMatch(
+                    partition -> partition.isr().size() == 3 && partition.replicas().size() == 3));
+  }
+
+  private void continuesKilledRestart(Path folder, Admin admin) throws Exception {
+    admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
+    Until.met(() -> partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
+    Path file =
+        Files.writeString(folder.resolve("spec.json"), SpecJson.create().write(spec(3, 400)));
+    Path output = folder.resolve("output");
+
+    Process program = ChangeProgram.start(file, 1, "broker 2 of 3", output);
+
+    assertThat(program.waitFor()).as(Files.readString(output)).isEqualTo(ChangeProgram.EXIT_CODE);
+    assertThat(real.target().diff(spec(3, 400)).toString())
+        .contains("queued.max.requests 500 → 400", "pods that restart: 2");
+    real.target().deploy(spec(3, 400)).close();
+    Until.met(() -> partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
+  }
+
+  private static boolean hasPreferredLeader(TopicPartitionInfo partition) {
+    return partition.replicas().get(0).equals(partition.leader());
+  }
+
+  private static Stream<TopicPartitionInfo> partitions(Admin admin) throws Exception {
+    return admin
+        .describeTopics(admin.listTopics().names().get())
+        .allTopicNames()
+        .get()
+        .values()
+        .stream()
+        .flatMap(topic -> topic.partitions().stream());
+  }
+
+  private static boolean isNew(PodResource pod, String former) {
+    return Optional.ofNullable(pod.get())
+        .filter(now -> !now.getMetadata().getUid().equals(former))
+        .isPresent();
+  }
+
+  private void setAvailable(String node, boolean isAvailable) {
+    real.client()
+        .nodes()
+        .withName(node)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"labels\":{\"%s\":%s}}}"
+                .formatted(AVAILABLE, isAvailable ? "\"true\"" : "null"));
+  }
+
+  private PodResource pod(String node) {
+    return real.client().pods().inNamespace(NAME).withName(NAME + "-" + node);
+  }
+
+  private Resource<PersistentVolumeClaim> claim(String node) {
+    return real.client()
+        .persistentVolumeClaims()
+        .inNamespace(NAME)
+        .withName("data-" + NAME + "-" + node);
+  }
+}
