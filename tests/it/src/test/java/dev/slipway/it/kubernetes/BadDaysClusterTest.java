@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -178,21 +177,7 @@ class BadDaysClusterTest {
     String former = pod("controller-1").get().getMetadata().getUid();
     claim("controller-1").delete();
     pod("controller-1").delete();
-    Until.met(
-        () ->
-            real
-                .client()
-                .v1()
-                .events()
-                .inNamespace(NAME)
-                .withField("involvedObject.name", NAME + "-controller-1")
-                .list()
-                .getItems()
-                .stream()
-                .anyMatch(
-                    event ->
-                        !former.equals(event.getInvolvedObject().getUid())
-                            && String.valueOf(event.getMessage()).contains("it doesn't vote")));
+    PodEvents.await(real.client(), NAME, NAME + "-controller-1", former, "it doesn't vote");
     assertThat(admin.describeMetadataQuorum().quorumInfo().get().observers())
         .anyMatch(observer -> observer.replicaId() == 10_001);
 
@@ -218,14 +203,15 @@ class BadDaysClusterTest {
     assertThat(pod("broker-3").get()).isNull();
     Until.met(
         () ->
-            partitions(admin)
+            SlowFollowers.partitions(admin)
                 .allMatch(
                     partition -> partition.isr().size() == 3 && partition.replicas().size() == 3));
   }
 
   private void continuesKilledRestart(Path folder, Admin admin) throws Exception {
     admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
-    Until.met(() -> partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
+    Until.met(
+        () -> SlowFollowers.partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
     Path file =
         Files.writeString(folder.resolve("spec.json"), SpecJson.create().write(spec(3, 400)));
     Path output = folder.resolve("output");
@@ -236,21 +222,12 @@ class BadDaysClusterTest {
     assertThat(real.target().diff(spec(3, 400)).toString())
         .contains("queued.max.requests 500 → 400", "pods that restart: 2");
     real.target().deploy(spec(3, 400)).close();
-    Until.met(() -> partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
+    Until.met(
+        () -> SlowFollowers.partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
   }
 
   private static boolean hasPreferredLeader(TopicPartitionInfo partition) {
     return partition.replicas().get(0).equals(partition.leader());
-  }
-
-  private static Stream<TopicPartitionInfo> partitions(Admin admin) throws Exception {
-    return admin
-        .describeTopics(admin.listTopics().names().get())
-        .allTopicNames()
-        .get()
-        .values()
-        .stream()
-        .flatMap(topic -> topic.partitions().stream());
   }
 
   private static boolean isNew(PodResource pod, String former) {

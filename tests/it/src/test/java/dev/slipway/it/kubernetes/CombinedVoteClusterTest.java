@@ -38,21 +38,7 @@ class CombinedVoteClusterTest {
     pod.delete();
 
     // The probe reports the vote only when the broker responds.
-    Until.met(
-        () ->
-            real
-                .client()
-                .v1()
-                .events()
-                .inNamespace(NAME)
-                .withField("involvedObject.name", LOST)
-                .list()
-                .getItems()
-                .stream()
-                .anyMatch(
-                    event ->
-                        !former.equals(event.getInvolvedObject().getUid())
-                            && String.valueOf(event.getMessage()).contains("it doesn't vote")));
+    PodEvents.await(real.client(), NAME, LOST, former, "it doesn't vote");
     assertThat(pod.isReady()).isFalse();
     try (KubernetesDeployment kafka = real.target().deploy(spec)) {
       assertThat(pod.getLog()).doesNotContain("without a complete check");

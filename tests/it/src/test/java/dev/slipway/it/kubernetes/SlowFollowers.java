@@ -1,7 +1,6 @@
 package dev.slipway.it.kubernetes;
 
 import dev.slipway.core.target.Deployment;
-import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Keeps replicas that are not in sync from catching up, by the lowest replication throttle. */
@@ -47,33 +47,26 @@ final class SlowFollowers implements AutoCloseable {
 
   /** Checks whether all replicas are in sync. */
   boolean haveCaughtUp() throws ExecutionException, InterruptedException {
+    return partitions(admin)
+        .allMatch(partition -> partition.isr().size() == partition.replicas().size());
+  }
+
+  /** Returns the partitions of all topics but the internal ones. */
+  static Stream<TopicPartitionInfo> partitions(Admin admin)
+      throws ExecutionException, InterruptedException {
     return admin
         .describeTopics(admin.listTopics().names().get())
         .allTopicNames()
         .get()
         .values()
         .stream()
-        .flatMap(topic -> topic.partitions().stream())
-        .allMatch(partition -> partition.isr().size() == partition.replicas().size());
+        .flatMap(topic -> topic.partitions().stream());
   }
 
   /** Waits until a broker serves and has found that it lags. */
   static void awaitLagging(KubernetesClient client, String namespace, String broker)
       throws Exception {
-    Until.met(
-        () ->
-            client
-                .v1()
-                .events()
-                .inNamespace(namespace)
-                .withField("involvedObject.name", broker)
-                .list()
-                .getItems()
-                .stream()
-                .anyMatch(
-                    event ->
-                        String.valueOf(event.getMessage())
-                            .contains("replicas that are not in sync yet")));
+    PodEvents.await(client, namespace, broker, "", "replicas that are not in sync yet");
   }
 
   @Override
