@@ -156,7 +156,7 @@ public final class BrokerDecommission {
               + down
               + " are down, and these partitions would be lost with them: "
               + ShortList.of(lost.stream().sorted().toList(), MOST_PARTITIONS)
-              + " (expected: a replica in sync on another broker); nothing was changed\n  fix: start the brokers. If their data is gone, delete their claims and pods, so that they start empty, or elect other replicas with kafka-leader-election.sh --election-type unclean");
+              + " (expected: a replica in sync on another broker); nothing was changed\n  fix: start the brokers. If their data is gone, elect other replicas with kafka-leader-election.sh --election-type unclean. For partitions without any, then delete the claims and pods of these brokers, so that they start empty");
     }
   }
 
