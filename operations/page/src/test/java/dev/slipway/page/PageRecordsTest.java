@@ -7,6 +7,7 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Browser;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import dev.slipway.testkit.TestClient;
 import java.util.List;
@@ -169,6 +170,7 @@ class PageRecordsTest {
   }
 
   @Test
+  @Repeat
   void followsReplacedTopicsManyTopicsAndWrongTimestamps() throws Exception {
     try (Browser browser = new Browser();
         EmbeddedDeployment kafka =

@@ -10,7 +10,9 @@ import dev.slipway.core.probe.ProbeResult.Outcome;
 import dev.slipway.core.probe.ServerStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,9 +39,20 @@ final class ExistingQuorumProbe {
   List<ProbeResult> run(Deadline deadline) {
     Duration share = deadline.left().dividedBy(2L * servers.size());
     Duration answer = share.compareTo(LONGEST_ANSWER) < 0 ? share : LONGEST_ANSWER;
+    Map<Endpoint, ProbeResult> results = new LinkedHashMap<>();
     return deadline.check(
-        () -> servers.stream().map(server -> check(server, deadline.attemptLimit(answer))).toList(),
-        results -> results.stream().noneMatch(result -> result.outcome() == Outcome.FAILED));
+        () -> {
+          for (Endpoint server : servers) {
+            // The last attempts have little time, and a missing response doesn't disprove a
+            // failure.
+            results.merge(
+                server,
+                check(server, deadline.attemptLimit(answer)),
+                (before, now) -> now.outcome() == Outcome.INCONCLUSIVE ? before : now);
+          }
+          return List.copyOf(results.values());
+        },
+        all -> all.stream().noneMatch(result -> result.outcome() == Outcome.FAILED));
   }
 
   private ProbeResult check(Endpoint server, Duration limit) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access;
+import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.ProbeResult.Outcome;
 import dev.slipway.verify.internal.request.Countdown;
@@ -38,6 +39,13 @@ class ExistingQuorumProbeTest {
   void derivesOutcomeFromServerResponse(String response, Outcome outcome) throws IOException {
     try (ServerSocket server = serverResponding(response)) {
       assertThat(probed(at(server), TestAccess.DIRECT).outcome()).isEqualTo(outcome);
+    }
+  }
+
+  @Test
+  void keepsFailureIfLaterAttemptsHaveNoResponse() throws IOException {
+    try (ServerSocket server = serverResponding("Mode: read-only", "")) {
+      assertThat(probed(at(server), TestAccess.DIRECT).outcome()).isEqualTo(Outcome.FAILED);
     }
   }
 
@@ -101,16 +109,19 @@ class ExistingQuorumProbeTest {
     return new Endpoint("127.0.0.1", server.getLocalPort());
   }
 
-  private static ServerSocket serverResponding(String response) throws IOException {
+  /** Returns a server that gives these responses in turn, and then repeats the last. */
+  private static ServerSocket serverResponding(String... responses) throws IOException {
     ServerSocket server = socket();
     Thread thread =
         new Thread(
             () -> {
               try {
-                while (true) {
+                for (int next = 0; ; next = Math.min(next + 1, responses.length - 1)) {
                   try (Socket client = server.accept()) {
                     client.getInputStream().readNBytes(4);
-                    client.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+                    client
+                        .getOutputStream()
+                        .write(responses[next].getBytes(StandardCharsets.UTF_8));
                   }
                 }
               } catch (IOException closed) {

@@ -44,6 +44,8 @@ final class MetricsRules {
             .stream()
             .filter(ConfigMap.class::isInstance)
             .flatMap(object -> Stream.ofNullable(((ConfigMap) object).getData().get("rules.yml")))
+            // These lines serve alerts on Slipway's own deployments.
+            .map(rules -> rules.replaceAll("(?m)^.* # needs no restart\n", ""))
             .findFirst()
             .orElseThrow(
                 () ->

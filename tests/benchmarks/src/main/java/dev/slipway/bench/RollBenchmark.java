@@ -5,21 +5,32 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.mesh.istio.Istio.istio;
 
+import dev.slipway.bitnami.BitnamiRelease;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.ChartStandIn;
 import dev.slipway.testing.TestCluster;
+import dev.slipway.testing.Until;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Measures a deployment that restarts three brokers for a setting which they read only at startup.
  * For comparison three pods are deleted by hand, each once the one before is ready. Both alternate
- * on the {@link TestCluster}, and a migration to KRaft follows. A writer reports its longest wait.
- * If Istio is installed, all is repeated in it.
+ * on the {@link TestCluster}, and a migration to KRaft follows. If Istio is installed, this is
+ * repeated in it. A writer reports its longest wait, also in a restart and a takeover of two
+ * brokers with one controller.
  */
 public final class RollBenchmark {
   private static final String NAME = "bench-roll";
@@ -29,7 +40,7 @@ public final class RollBenchmark {
   private RollBenchmark() {}
 
   /** Runs the benchmark. The argument is the number of runs, 5 by default. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws Exception {
     int runs = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 5;
     ClusterSpec plain =
         cluster(NAME)
@@ -49,6 +60,63 @@ public final class RollBenchmark {
         System.out.println("In Istio");
         measure(client, cluster(plain).mesh(istio()).build(), runs);
       }
+      System.out.println("Two brokers and one controller");
+      restartTwoBrokers(client, plain);
+      takeOver(client);
+    }
+  }
+
+  static void restartTwoBrokers(KubernetesClient client, ClusterSpec plain) {
+    ClusterSpec spec =
+        cluster(plain)
+            .kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi")))
+            .kafka(kafka -> kafka.brokers(2))
+            .build();
+    KubernetesTarget target = KubernetesTarget.of(client);
+    try (KubernetesDeployment kafka = target.deploy(spec);
+        SteadyWriter writer = new SteadyWriter(kafka.clientSettings(), TOPIC)) {
+      target
+          .progress(writer::note)
+          .deploy(
+              cluster(spec)
+                  .kafka(
+                      brokers ->
+                          brokers
+                              .setting("queued.max.requests", "400")
+                              .setting("num.partitions", "2"))
+                  .build())
+          .close();
+      System.out.println("restart of all nodes, longest wait: " + writer.takeLongestWait());
+    }
+    target.attach(NAME).deleteWithVolumes();
+  }
+
+  static void takeOver(KubernetesClient client) throws Exception {
+    Resource<Namespace> namespace =
+        client.resource(
+            new NamespaceBuilder().withNewMetadata().withName("bench-chart").endMetadata().build());
+    ChartStandIn chart =
+        new ChartStandIn(client, namespace.create().getMetadata().getName(), 31)
+            .controllers(1)
+            .brokers(2)
+            .plaintext()
+            .external(ChartStandIn.External.NODE_PORT);
+    try {
+      Map<String, Object> settings =
+          Map.of(
+              "bootstrap.servers", String.join(",", chart.install().externalAddresses().values()));
+      try (Admin admin = Admin.create(settings)) {
+        Until.met(() -> admin.describeCluster().nodes().get().size() == 2);
+        admin.createTopics(List.of(new NewTopic(TOPIC, 30, (short) 2))).all().get();
+      }
+      BitnamiRelease release = BitnamiRelease.of(client, chart.namespace(), ChartStandIn.RELEASE);
+      Until.met(() -> release.inspect().obstacles().isEmpty());
+      try (SteadyWriter writer = new SteadyWriter(settings, TOPIC)) {
+        release.progress(writer::note).takeOver(release.inspect().spec()).close();
+        System.out.println("takeover, longest wait: " + writer.takeLongestWait());
+      }
+    } finally {
+      namespace.delete();
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.slipway.bench;
 
 import dev.slipway.kubernetes.change.Progress;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -23,6 +25,7 @@ final class SteadyWriter implements AutoCloseable {
   private volatile String activity = "";
   private long longestNanos;
   private String during = "";
+  private LocalTime since = LocalTime.MIN;
 
   SteadyWriter(Map<String, Object> settings, String topic) {
     producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
@@ -51,6 +54,7 @@ final class SteadyWriter implements AutoCloseable {
     if (nanos > longestNanos) {
       longestNanos = nanos;
       during = began;
+      since = LocalTime.now(ZoneId.systemDefault()).minusNanos(nanos);
     }
   }
 
@@ -65,7 +69,8 @@ final class SteadyWriter implements AutoCloseable {
     synchronized (this) {
       String wait =
           String.format(
-              "%.2f s%s", longestNanos / 1e9, during.isEmpty() ? "" : ", after " + during);
+              "%.2f s from %tT%s",
+              longestNanos / 1e9, since, during.isEmpty() ? "" : ", after " + during);
       longestNanos = 0;
       activity = "";
       return wait;

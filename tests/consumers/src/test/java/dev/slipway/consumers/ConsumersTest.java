@@ -20,7 +20,7 @@ class ConsumersTest {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(strings = {"spring-boot-4.0", "avro", "clients-4.4", "kubernetes", "no-clients"})
+  @ValueSource(strings = {"spring-boot-4.0", "avro"})
   void runsWithClassPathOf(ConsumerProject project) throws Exception {
     project.test();
   }
@@ -39,6 +39,9 @@ class ConsumersTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "clients-4.4",
+        "kubernetes",
+        "no-clients",
         "junit-5.12",
         "junit-6.1",
         "forwarder-4.4",

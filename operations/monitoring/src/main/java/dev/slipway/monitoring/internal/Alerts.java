@@ -62,6 +62,7 @@ final class Alerts {
       brokers(alerts);
       plan.workloads().forEach(workload -> keepers(workload, alerts));
       disks(alerts);
+      changes(alerts);
       SecurityPlan.of(plan).ifPresent(security -> certificates(alerts));
     }
     if (plan.monitoring()
@@ -164,6 +165,35 @@ final class Alerts {
               "A broker stops when its disk is full. Reduce retention.bytes of the largest topics,"
                   + " or use larger volumes."));
     }
+  }
+
+  /** Adds the alerts for what an interrupted change leaves. Neither fires while partitions move. */
+  private void changes(List<Alert> alerts) {
+    String unlessMoving =
+        " unless on () sum(" + selector.of(JmxExporterRules.REASSIGNING) + ") > 0";
+    String hourAgo = "time() - " + Duration.ofHours(1).toSeconds();
+    alerts.add(
+        new Alert(
+            "KafkaDeploymentUnfinished",
+            "min("
+                + selector.of(JmxExporterRules.UNFINISHED)
+                + " > 0) < "
+                + hourAgo
+                + " unless on () max("
+                + selector.of("process_start_time_seconds")
+                + ") > "
+                + hourAgo
+                + unlessMoving,
+            "warning",
+            "a deployment is unfinished, and no server has restarted for an hour",
+            "Deploy the specification again, which continues. diff(...) lists the remaining steps."));
+    alerts.add(
+        new Alert(
+            "KafkaThrottleRemains",
+            "max(" + selector.of(JmxExporterRules.THROTTLED) + ") > 0" + unlessMoving,
+            "warning",
+            "replication is throttled, though no partition moves",
+            "A broker that falls behind may never catch up. Deploy again, which removes the throttle of Slipway. Remove another by kafka-reassign-partitions.sh --verify."));
   }
 
   private void certificates(List<Alert> alerts) {

@@ -18,6 +18,28 @@ import java.util.Map;
 final class JmxExporterRules {
   static final String CERTIFICATE_DUE = "slipway_certificate_renewal_timestamp_seconds";
 
+  static final String UNFINISHED = "slipway_unfinished_deployment_timestamp_seconds";
+  static final String THROTTLED = "kafka_server_followerreplication_byte_rate";
+  static final String REASSIGNING = "kafka_server_replicamanager_reassigningpartitions";
+
+  /** The end of lines that the digests of pods leave out. The exporter reads them while it runs. */
+  private static final String LIVE = " # needs no restart\n";
+
+  /** A metric whose lines are no reason for a restart. */
+  private record LiveMetric(String name, String bean, String attribute) {
+    String rule() {
+      String pattern = bean.replace(":", "<").replace(",", ", ") + "><>" + attribute;
+      return "- {pattern: '" + pattern + "', name: " + name + ", type: GAUGE}" + LIVE;
+    }
+  }
+
+  private static final List<LiveMetric> OF_CHANGES =
+      List.of(
+          new LiveMetric(UNFINISHED, "slipway:type=UnfinishedDeployment", "AsLong"),
+          new LiveMetric(THROTTLED, "kafka.server:type=FollowerReplication", "byte-rate"),
+          new LiveMetric(
+              REASSIGNING, "kafka.server:type=ReplicaManager,name=ReassigningPartitions", "Value"));
+
   private JmxExporterRules() {}
 
   static String text() {
@@ -41,14 +63,16 @@ final class JmxExporterRules {
   }
 
   private static String text(List<String> beans, List<Map<String, Object>> rules) {
-    Map<String, Object> config = new LinkedHashMap<>();
+
     for (KafkaMetric metric : KafkaMetric.values()) {
       beans.addAll(metric.beans());
       rules.add(rule(metric));
     }
-    config.put("includeObjectNames", beans);
-    config.put("rules", rules);
-    return Yaml.text(config);
+    StringBuilder text = new StringBuilder(Yaml.text(Map.of("includeObjectNames", beans)));
+    OF_CHANGES.forEach(metric -> text.append("- ").append(metric.bean()).append(LIVE));
+    text.append(Yaml.text(Map.of("rules", rules)));
+    OF_CHANGES.forEach(metric -> text.append(metric.rule()));
+    return text.toString();
   }
 
   private static Map<String, Object> rule(KafkaMetric metric) {

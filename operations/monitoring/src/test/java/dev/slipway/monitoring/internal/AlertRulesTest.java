@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -148,6 +149,52 @@ class AlertRulesTest {
     add(JmxExporterRules.CERTIFICATE_DUE, with(labels, "owner", "recent"), "-500000+0x80");
 
     test(List.of(), Map.of(), List.of(sample(alert.expression(), "{owner=\"old\"}", -700_000)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-4000, -4000, 0, true",
+    "-100, -4000, 0, false",
+    "-4000, 0, 0, false",
+    "-4000, -4000, 3, false"
+  })
+  void raisesAlertForDeploymentWithoutProgress(int began, int started, int moving, boolean isRaised)
+      throws Exception {
+    // The alert is evaluated after two hours, and the times are relative to that.
+    Map<String, String> labels = Map.of("cluster", "kafka", "namespace", "production");
+    add(JmxExporterRules.UNFINISHED, with(labels, "pod", "0"), (7_200 + began) + "+0x500");
+    add(JmxExporterRules.UNFINISHED, with(labels, "pod", "1"), "0+0x500");
+    add("process_start_time_seconds", labels, (7_200 + started) + "+0x500");
+    add(JmxExporterRules.REASSIGNING, labels, moving + "+0x500");
+    Map<String, Object> sample =
+        new TreeMap<>(
+            sample(
+                "count(" + alert("KafkaDeploymentUnfinished").expression() + ") or vector(0)",
+                "{}",
+                isRaised ? 1 : 0));
+    sample.put("eval_time", "2h");
+    test(List.of(), Map.of(), List.of(sample));
+  }
+
+  @Test
+  void raisesAlertForThrottleWithoutMoves() throws Exception {
+    for (ClusterPlan plan : List.of(PRODUCTION, STAGING)) {
+      Map<String, String> labels =
+          Map.of("cluster", "kafka", "namespace", plan.spec().namespaces().kafka());
+      up(plan, Scraping.LISTED, "none", "");
+      add(JmxExporterRules.THROTTLED, labels, ONE);
+      add(JmxExporterRules.REASSIGNING, labels, plan.equals(STAGING) ? ONE : ZERO);
+    }
+    assertRaised(
+        "KafkaThrottleRemains",
+        "warning",
+        "Cluster production/kafka: replication is throttled, though no partition moves",
+        alert("KafkaThrottleRemains").remedy());
+  }
+
+  private static Alert alert(String name) {
+    return new Alerts(PRODUCTION)
+        .all().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
   }
 
   /** Tests old series on a volume that lack the label {@code namespace}. */

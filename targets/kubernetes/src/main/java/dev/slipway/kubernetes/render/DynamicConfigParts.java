@@ -41,6 +41,9 @@ final class DynamicConfigParts {
   private static final Pattern CONTROLLERS =
       Pattern.compile("^(controller\\.quorum\\.bootstrap\\.servers=[^,]*),.*(,[^,]*)$");
 
+  /** The lines of the JMX exporter's file that are marked as no reason for a restart. */
+  private static final Pattern LIVE_RULES = Pattern.compile("(?m)^.* # needs no restart\n");
+
   /** Annotations of pods with values that are the defaults of nearly all meshes. */
   private static final Map<String, String> DEFAULTS =
       Map.of(
@@ -73,6 +76,7 @@ final class DynamicConfigParts {
                     NodeAgent.CATCH_UP,
                     NodeAgent.CLASS_PATH,
                     NodeAgent.VOTE,
+                    NodeAgent.UNFINISHED,
                     NodeAgent.PROBE),
                 plan.servers().stream()
                     .limit(1)
@@ -112,6 +116,9 @@ final class DynamicConfigParts {
     }
     if (file.equals(StartScript.FILE)) {
       return RemoteJmx.withFormerLogin(StartScript.withoutLoss(text));
+    }
+    if (file.endsWith("-jmx-exporter/rules.yml")) {
+      return LIVE_RULES.matcher(text).replaceAll("");
     }
     if (!isOfKafka(file)) {
       return text;

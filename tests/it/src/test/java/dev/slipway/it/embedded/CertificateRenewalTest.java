@@ -190,6 +190,7 @@ class CertificateRenewalTest {
   }
 
   @Test
+  @Repeat
   void deletesPathThatEarlierVersionHasStored(@TempDir Path temp) throws Exception {
     ClusterSpec spec = cluster("stored").kraft().kafka(1).secured().build();
     EmbeddedTarget target = EmbeddedTarget.create();

@@ -3,6 +3,7 @@ package dev.slipway.it.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.testing.OtherJvm;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ class CleanupTest {
     "PROCESS_PER_NODE, ENDING, 0",
     "ONE_PROCESS, EXITING, 7",
   })
+  @Repeat
   void cleansUpWhenProgramExits(Layout layout, Program.State state, int code) throws Exception {
     try (OtherJvm program = Program.start(temp, layout, state, FreePorts.base(1))) {
       String addresses = program.line();

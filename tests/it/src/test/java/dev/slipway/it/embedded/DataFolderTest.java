@@ -61,6 +61,7 @@ class DataFolderTest {
 
   @Tag("thorough")
   @Test
+  @Repeat
   void reusesDataOfKilledProgram() throws Exception {
     Layout layout = Layout.ONE_PROCESS;
     int base = FreePorts.base(1);
@@ -165,6 +166,7 @@ class DataFolderTest {
    */
   @Tag("thorough")
   @Test
+  @Repeat
   void scalesUpgradesAndRestoresCluster(@TempDir Path backup) throws Exception {
     EmbeddedTarget target = EmbeddedTarget.create().dataIn(temp.resolve("growing"));
     ClusterSpec young =

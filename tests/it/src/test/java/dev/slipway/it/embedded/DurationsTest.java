@@ -214,6 +214,7 @@ class DurationsTest {
   }
 
   @Test
+  @Repeat
   void keepsReusedClusterForLongestDuration() {
     assertNextRunReusesCluster(LONGEST);
   }
@@ -238,6 +239,7 @@ class DurationsTest {
   }
 
   @Test
+  @Repeat
   void deletesReusedClusterAfterNanosecond() throws Exception {
     Path folder;
     try (EmbeddedDeployment cluster = EmbeddedTarget.create().reused(SHORTEST).deploy(SPEC)) {

@@ -19,6 +19,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class FirstIdTest {
   @Test
+  @Repeat
   void scalesVerifiesStopsBacksUpAndMigrates(@TempDir Path temp) throws Exception {
     EmbeddedTarget target = EmbeddedTarget.create().dataIn(temp.resolve("data"));
     ClusterSpec one =

@@ -65,6 +65,7 @@ class KraftMigrationTest {
   }
 
   @Test
+  @Repeat
   void migratesSecuredClusterWithChroot() throws Exception {
     ClusterSpec zookeeper =
         cluster("secure")

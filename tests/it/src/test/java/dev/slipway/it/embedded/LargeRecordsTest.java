@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("thorough")
 @Tag("part-data")
+@Repeat
 class LargeRecordsTest {
   private static final int MEBIBYTE = 1 << 20;
   private static final long SECONDS = Until.LIMIT.toSeconds();
@@ -61,7 +62,6 @@ class LargeRecordsTest {
     "PROCESS_PER_NODE,60,12",
     "PROCESS_PER_NODE,20,36"
   })
-  @Repeat
   void readsLargeRecordsWithOtherSizesAndLayouts(Layout layout, int mebibytes, int count)
       throws Exception {
     writeAndRead(layout, mebibytes, count);
@@ -88,7 +88,6 @@ class LargeRecordsTest {
     exhaustDirectMemory(Layout.ONE_PROCESS);
   }
 
-  @Repeat
   @Test
   @EnabledForJreRange(maxVersion = LAST_JDK_WITH_LIMIT)
   void reportsBrokerProcessOutOfDirectMemory() throws Exception {
@@ -121,7 +120,6 @@ class LargeRecordsTest {
 
   @ParameterizedTest
   @EnumSource(Layout.class)
-  @Repeat
   void reportsNodeOutOfHeap(Layout layout) {
     ClusterSpec spec =
         cluster("cramped")

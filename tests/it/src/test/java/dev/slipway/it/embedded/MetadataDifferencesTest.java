@@ -59,6 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("thorough")
 @Tag("part-data")
+@Repeat
 class MetadataDifferencesTest {
   private static final ClusterSpec ZOOKEEPER =
       cluster("differing")
@@ -168,7 +169,6 @@ class MetadataDifferencesTest {
   }
 
   @Test
-  @Repeat
   void rollsBackWithoutAclThatZooKeeperCannotStoreOnlyOnRequest() throws Exception {
     holdWithSlash();
 
@@ -187,7 +187,6 @@ class MetadataDifferencesTest {
   }
 
   @Test
-  @Repeat
   void finalizesWithAclThatZooKeeperCannotStore() throws Exception {
     holdWithSlash();
 
@@ -208,7 +207,6 @@ class MetadataDifferencesTest {
   }
 
   @Test
-  @Repeat
   void completesPhaseWhileTopicsChangeAndOneControllerIsDown() throws Exception {
     target.deploy(ZOOKEEPER).close();
     try (EmbeddedDeployment kafka =

@@ -10,6 +10,7 @@ import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,7 @@ class ProcessPerNodeTest {
 
   /** Tests a broker that is still registered, and whose partition moves during the round trip. */
   @Test
+  @Repeat
   void doesNotVerifyBrokerThatWasJustKilled() {
     try (EmbeddedDeployment two =
         cluster("two")

@@ -31,6 +31,7 @@ class RecreatedTopicTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.9.2", "4.3.1"})
+  @Repeat
   void keepsItsSettingsAfterRestart(String version) throws Exception {
     try (EmbeddedDeployment kafka =
         cluster("again")

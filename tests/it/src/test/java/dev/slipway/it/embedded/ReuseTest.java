@@ -159,6 +159,7 @@ class ReuseTest {
    */
   @Test
   @Tag("thorough")
+  @Repeat
   void removesDataOfKilledRun() throws Exception {
     Path folder;
     try (OtherJvm program = OtherJvm.of(ReuseProgram.class, List.of(), name)) {
@@ -468,6 +469,7 @@ class ReuseTest {
 
   @Test
   @Tag("thorough")
+  @Repeat
   void replacesCrashedCluster() throws Exception {
     EmbeddedDeployment before = deploy(spec);
     ProcessHandle.of(pid(before.folder())).orElseThrow().destroyForcibly();
@@ -482,6 +484,7 @@ class ReuseTest {
 
   @Test
   @Tag("thorough")
+  @Repeat
   void endsWhenIdleOrWithoutSocket() throws Exception {
     Path folder;
     try (EmbeddedDeployment kafka =

@@ -192,6 +192,7 @@ class WarmStartTest {
 
   @Test
   @Tag("thorough")
+  @Repeat
   void takesOtherJvmIfItMust() throws Exception {
     ProcessHandle jvm;
     try (EmbeddedDeployment kafka = nodes("ZooKeeper").deployTo(TARGET)) {
@@ -221,6 +222,7 @@ class WarmStartTest {
 
   @Test
   @Tag("thorough")
+  @Repeat
   void endsJvmOfPausedOrKilledNode() throws Exception {
     ProcessHandle paused;
     try (EmbeddedDeployment kafka = cluster().kraft().kafka(1).deployTo(TARGET)) {

@@ -12,15 +12,21 @@ import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -77,6 +83,7 @@ class BadDaysClusterTest {
                     .setting("replica.fetch.max.bytes", "100")
                     .setting("queued.max.requests", Integer.toString(requests)))
         .expose(loadBalancerPerBroker())
+        .monitoring(monitoring -> {})
         .build();
   }
 
@@ -96,6 +103,8 @@ class BadDaysClusterTest {
       ledger.awaitMore(100);
       allowsNoEvictionWhileControllerObserves(admin);
       removesBrokerWithoutVolume(admin);
+      ledger.awaitMore(100);
+      replacesNodeOfBroker();
       ledger.awaitMore(100);
       continuesKilledRestart(folder, admin);
       ledger.awaitMore(100);
@@ -121,6 +130,7 @@ class BadDaysClusterTest {
             .findFirst()
             .orElseThrow();
     beginSlowMove(admin, pair.get(1), pair.get(0));
+    assertThat(metric(pair.get(0), "kafka_server_followerreplication_byte_rate")).isPositive();
 
     setAvailable(lost, false);
     PodResource survivor = pod("broker-" + pair.get(0));
@@ -129,8 +139,11 @@ class BadDaysClusterTest {
 
     Until.met(() -> isNew(survivor, former) && survivor.isReady());
     assertThat(admin.listPartitionReassignments().reassignments().get()).hasSize(1);
+    assertThat(metric(pair.get(1), "kafka_server_replicamanager_reassigningpartitions"))
+        .isEqualTo(1);
+
     setAvailable(lost, true);
-    admin.deleteTopics(List.of("moving")).all().get();
+    admin.deleteTopics(List.of("moving", "throttled")).all().get();
   }
 
   private void beginSlowMove(Admin admin, int from, int to) throws Exception {
@@ -143,6 +156,13 @@ class BadDaysClusterTest {
                             "min.insync.replicas",
                             "1",
                             "leader.replication.throttled.replicas",
+                            "*")),
+                new NewTopic("throttled", Map.of(0, List.of(from, to)))
+                    .configs(
+                        Map.of(
+                            "min.insync.replicas",
+                            "1",
+                            "follower.replication.throttled.replicas",
                             "*"))))
         .all()
         .get();
@@ -163,6 +183,7 @@ class BadDaysClusterTest {
       for (int record = 0; record < 100; record++) {
         producer.send(new ProducerRecord<>("moving", "x".repeat(1_000))).get();
       }
+      producer.send(new ProducerRecord<>("throttled", "x")).get();
     }
     admin
         .alterPartitionReassignments(
@@ -208,6 +229,45 @@ class BadDaysClusterTest {
                     partition -> partition.isr().size() == 3 && partition.replicas().size() == 3));
   }
 
+  /** Drains the Kubernetes node of a broker, whose volume is then attached to another one. */
+  private void replacesNodeOfBroker() throws Exception {
+    PodResource broker = pod("broker-0");
+    Pod former = broker.get();
+    setAvailable(former.getSpec().getNodeName(), false);
+    Until.met(broker::evict);
+    Until.met(() -> isNew(broker, former.getMetadata().getUid()) && broker.isReady());
+    assertThat(broker.get().getSpec().getNodeName()).isNotEqualTo(former.getSpec().getNodeName());
+    assertThat(real.target().diff(spec(3, 500)).isEmpty()).isTrue();
+  }
+
+  /** Returns a metric of a broker. */
+  private double metric(int broker, String name) throws Exception {
+    URI metrics =
+        URI.create(
+            "http://" + pod("broker-" + broker).get().getStatus().getPodIP() + ":9404/metrics");
+    return HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofLines())
+        .body()
+        .filter(line -> line.startsWith(name + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /** Returns the latest time at which a broker reports that an unfinished deployment began. */
+  private double unfinished() throws Exception {
+    double latest = -1;
+    for (int broker = 0; broker < 3; broker++) {
+      // A change of its pod makes the kubelet update the files of a broker at once.
+      pod("broker-" + broker)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{\"metadata\":{\"annotations\":{\"read\":\"" + UUID.randomUUID() + "\"}}}");
+      latest = Math.max(latest, metric(broker, "slipway_unfinished_deployment_timestamp_seconds"));
+    }
+    return latest;
+  }
+
   private void continuesKilledRestart(Path folder, Admin admin) throws Exception {
     admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
     Until.met(
@@ -221,7 +281,9 @@ class BadDaysClusterTest {
     assertThat(program.waitFor()).as(Files.readString(output)).isEqualTo(ChangeProgram.EXIT_CODE);
     assertThat(real.target().diff(spec(3, 400)).toString())
         .contains("queued.max.requests 500 → 400", "pods that restart: 2");
+    Until.met(() -> unfinished() > 0);
     real.target().deploy(spec(3, 400)).close();
+    Until.met(() -> unfinished() == 0);
     Until.met(
         () -> SlowFollowers.partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
   }

@@ -17,6 +17,7 @@ import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.util.Map;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("cluster")
 @Order(2)
+@Repeat
 class CaReplacementClusterTest {
   private static final String PENDING = "fixture.local/load-balancer";
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("thorough")
 @Tag("part-data")
+@Repeat
 class ControllerDataLossTest {
   private static final String BROKER = "loss-broker-0";
 
@@ -113,7 +114,6 @@ class ControllerDataLossTest {
    */
   @ParameterizedTest
   @MethodSource("startOrders")
-  @Repeat
   void losesNoRecordWhenTwoControllersLoseData(List<Integer> nodes, List<Integer> order)
       throws Exception {
     try (Ledger ledger = Ledger.open(kafka)) {

@@ -226,6 +226,7 @@ class DiffClusterTest {
    * Tests the same if brokers have volumes. They would refuse their data, so nothing is changed.
    */
   @Test
+  @Repeat
   void refusesChangeThatLosesMetadata() {
     real.registerNamespace(KEPT);
     ClusterSpec before =

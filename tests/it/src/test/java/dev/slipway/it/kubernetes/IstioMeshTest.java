@@ -215,6 +215,7 @@ class IstioMeshTest {
 
   @Test
   @Order(6)
+  @Repeat
   void losesNoRecordWhenBrokerAndLeaderAreDeleted() {
     allowed.awaitAcknowledged(MORE_RECORDS);
 
@@ -261,6 +262,7 @@ class IstioMeshTest {
    */
   @Test
   @Order(9)
+  @Repeat
   void leavesAndRejoinsMeshWithoutRecordLoss() {
     deploy(
         cluster(NAME)

@@ -9,6 +9,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a cluster without ZooKeeper in a real Istio, with metrics. */
 @Tag("mesh")
+@Repeat
 class KraftMeshTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 

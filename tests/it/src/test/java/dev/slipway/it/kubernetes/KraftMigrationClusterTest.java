@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("cluster")
 @Tag("part-migrations")
 @Order(1)
+@Repeat
 class KraftMigrationClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 
@@ -57,7 +58,6 @@ class KraftMigrationClusterTest {
   }
 
   @Test
-  @Repeat
   void reachesKafka4InThreeDeployments() throws Exception {
     ClusterSpec zookeeper = withZooKeeper("to-kraft", 1, 2);
     ClusterSpec kraft = cluster(zookeeper).kraft(1).build();
@@ -113,7 +113,6 @@ class KraftMigrationClusterTest {
   }
 
   @Test
-  @Repeat
   void rollsBackAfterInterruption() throws Exception {
     ClusterSpec zookeeper = withZooKeeper("kraft-back", 1, 2);
     try (KubernetesDeployment kafka = real.target().deploy(zookeeper);
@@ -128,7 +127,6 @@ class KraftMigrationClusterTest {
   }
 
   @Test
-  @Repeat
   void continuesAndRollsBackAfterInterruptionInEachPhase() throws Exception {
     ClusterSpec zookeeper = withZooKeeper("kraft-killed", 1, 2);
     ClusterSpec kraft = cluster(zookeeper).kraft(1).build();
@@ -149,7 +147,6 @@ class KraftMigrationClusterTest {
   }
 
   @Test
-  @Repeat
   void finalizesSecuredClusterAndReusesItsVolumes() throws Exception {
     ClusterSpec zookeeper =
         cluster(withZooKeeper("kraft-tls", 3, 2))
@@ -181,7 +178,6 @@ class KraftMigrationClusterTest {
     }
   }
 
-  @Repeat
   @ParameterizedTest
   @EnumSource(names = {"CONTROLLERS", "DUAL_WRITE", "KRAFT_BROKERS"})
   void rollsBackTwiceAfterTenElections(Phase phase) throws Exception {
@@ -205,7 +201,6 @@ class KraftMigrationClusterTest {
   }
 
   @Test
-  @Repeat
   void rollsBackWithoutControllersOnlyOnRequest() throws Exception {
     ClusterSpec zookeeper = withZooKeeper("kraft-silent", 1, 2);
     try (KubernetesDeployment kafka = real.target().deploy(zookeeper);

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("part-exposures")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Repeat
 class LoadBalancerClusterTest {
   private static final String NAME = "balanced";
   private static final String PENDING = "fixture.local/load-balancer";
@@ -195,7 +196,6 @@ class LoadBalancerClusterTest {
    * DynamicListenersClusterTest} covers it, too.
    */
   @Test
-  @Repeat
   @Order(4)
   void keepsAddressesAfterRestart() throws Exception {
     for (int broker = 0; broker < 2; broker++) {
@@ -244,7 +244,6 @@ class LoadBalancerClusterTest {
 
   @Test
   @Order(7)
-  @Repeat
   void reportsServiceWithoutAddress() {
     real.client()
         .services()

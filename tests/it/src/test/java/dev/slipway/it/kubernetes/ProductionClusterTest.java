@@ -92,6 +92,10 @@ class ProductionClusterTest {
       assertThat(kafka.verify(Until.LIMIT).orThrow().toString())
           .contains("spread over [zone-1, zone-2, zone-3]");
       assertThat(kafka.brokersInRack("zone-2")).hasSize(1);
+      for (int id = 0; id < 3; id++) {
+        assertThat(kafka.bootstrapServers("external").split(",", -1)[id])
+            .startsWith(broker(id).get().getStatus().getHostIP() + ":");
+      }
       assertThat(
               new PodShell(real.client(), NAME, NAME + "-broker-0")
                   .run("echo $TOKEN; cat /mnt/given/token"))

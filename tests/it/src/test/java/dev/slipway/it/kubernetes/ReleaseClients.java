@@ -10,12 +10,12 @@ import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
+import dev.slipway.testing.ChartStandIn;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -137,10 +137,8 @@ final class ReleaseClients implements AutoCloseable {
     settings.put(
         "bootstrap.servers",
         forwarder
-            .<Collection<Endpoint>>map(ports -> ports.door().brokers())
-            .orElseGet(release.externalAddresses()::values)
-            .stream()
-            .map(Endpoint::toString)
+            .map(ports -> ports.door().brokers().stream().map(Endpoint::toString))
+            .orElseGet(release.externalAddresses().values()::stream)
             .collect(Collectors.joining(",")));
     return settings;
   }

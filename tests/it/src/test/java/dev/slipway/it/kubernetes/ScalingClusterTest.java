@@ -58,6 +58,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(4)
+@Repeat
 class ScalingClusterTest {
   private static final String NAME = "scaled";
   private static final String TOPIC = "orders";
@@ -263,7 +264,6 @@ class ScalingClusterTest {
 
   @Test
   @Order(5)
-  @Repeat
   void refusesRebalanceWhileBrokerIsDown() {
     kafka.broker(1).stop();
 

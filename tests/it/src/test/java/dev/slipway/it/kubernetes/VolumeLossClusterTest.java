@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("cluster")
 @Tag("part-failures")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Repeat
 class VolumeLossClusterTest {
   private final RealCluster real = RealCluster.connect();
   private final String name = real.registerNamespace("loss");
@@ -64,7 +65,6 @@ class VolumeLossClusterTest {
    * loss of several.
    */
   @Test
-  @Repeat
   void restoresDataOfZooKeeperServer() throws Exception {
     assertNoRecordLostWithoutVolumeOf("zookeeper-2");
   }
@@ -74,7 +74,6 @@ class VolumeLossClusterTest {
    * stops until one of them is exempt from the validation.
    */
   @Test
-  @Repeat
   void restoresMostZooKeeperServersFromOne() throws Exception {
     try (Ledger ledger = Ledger.open(kafka)) {
       ledger.awaitMore(50);

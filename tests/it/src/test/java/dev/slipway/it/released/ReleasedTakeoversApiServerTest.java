@@ -17,6 +17,7 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.internal.takeover.TakeoverState;
 import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -76,6 +77,7 @@ class ReleasedTakeoversApiServerTest {
     "rollback-restored, ROLLING_BACK, true, shop-zookeeper-0 shop-kafka-broker-0",
     "takeover-finishing, FINISHING, false, ''"
   })
+  @Repeat
   void readsStateAndListsRemainingSteps(
       String name, TakeoverState.Phase phase, boolean adopts, String restarted) throws IOException {
     restored.create(StoredObjects.of(Release.THIRD, name));
@@ -107,6 +109,7 @@ class ReleasedTakeoversApiServerTest {
   /** Tests the states in which the rollback has no pod to replace. */
   @ParameterizedTest
   @ValueSource(strings = {"takeover-begun", "takeover-adopting", "rollback-restored"})
+  @Repeat
   void completesRollback(String name) throws IOException {
     restored.create(StoredObjects.of(Release.THIRD, name));
     assertThatThrownBy(() -> assertThat(release.finish()).isEmpty())

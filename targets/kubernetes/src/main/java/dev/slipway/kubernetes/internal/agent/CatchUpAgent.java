@@ -64,11 +64,22 @@ public final class CatchUpAgent {
   /**
    * Starts the agent. It does nothing in Kafka's tools.
    *
-   * @param marker the path of the file; null if the jar is only needed on the class path
+   * @param marker the path of the file; null if the node is not checked
    */
   public static void premain(@Nullable String marker) {
     String command = System.getProperty("sun.java.command", "");
-    if (marker == null || !command.startsWith(MAIN)) {
+    if (!command.startsWith(MAIN)) {
+      return;
+    }
+    String unfinished = System.getProperty("agent.unfinished");
+    try {
+      if (unfinished != null) {
+        UnfinishedMetric.register(Path.of(unfinished));
+      }
+    } catch (JMException e) {
+      System.out.println("WARN Unfinished deployments are not reported: " + e);
+    }
+    if (marker == null) {
       return;
     }
     try (InputStream file = Files.newInputStream(Path.of(command.split(" ", -1)[1]))) {

@@ -22,6 +22,7 @@ import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.session.UnfinishedMarker;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.internal.step.MeshTransition;
@@ -156,6 +157,7 @@ public final class ClusterDeployer {
 
         boolean complete = reconcile(stage, state, access);
         if (complete && stage.isLast() && !hasOtherAddresses(access.plan())) {
+          new UnfinishedMarker(context.client(), stage.plan()).clear();
           UnresolvedNames.report(access.plan(), context.requests(), context.tracker());
           return access;
         }
@@ -229,6 +231,7 @@ public final class ClusterDeployer {
           requireApproved(stage, context.reader().read(rendered));
         }
         approval = Optional.empty();
+        new UnfinishedMarker(context.client(), stage.plan()).set();
         DeploymentSteps.run(rollout);
         finishStage(rollout.difference());
         return true;
@@ -301,8 +304,8 @@ public final class ClusterDeployer {
       context.listeners().awaitAddresses(plan);
       return true;
     }
-    return !plan.listenersChangeLive()
-        && plan.followsPlacement()
+    return (context.planner().advertiseOwnNodes()
+            || (!plan.listenersChangeLive() && plan.followsPlacement()))
         && !context.planner().next().plan().brokers().equals(plan.brokers());
   }
 

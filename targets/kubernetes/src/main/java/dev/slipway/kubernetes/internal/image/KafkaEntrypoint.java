@@ -224,13 +224,16 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
   }
 
   private String agent() {
+    String metric = NodeAgent.reportsDeployments(workload.plan()) ? NodeAgent.UNFINISHED : "";
     if (NodeAgent.checksVote(workload)) {
-      return NodeAgent.CATCH_UP + NodeAgent.VOTE;
+      return NodeAgent.CATCH_UP + NodeAgent.VOTE + metric;
     }
     if (NodeAgent.checksReplicas(workload)) {
-      return NodeAgent.CATCH_UP;
+      return NodeAgent.CATCH_UP + metric;
     }
-    return workload.pod().jsonLogs() && logging.isLog4j1() ? NodeAgent.CLASS_PATH : "";
+    return !metric.isEmpty() || (workload.pod().jsonLogs() && logging.isLog4j1())
+        ? NodeAgent.CLASS_PATH + metric
+        : "";
   }
 
   @Override

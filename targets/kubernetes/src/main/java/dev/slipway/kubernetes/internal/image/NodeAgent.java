@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.internal.image;
 
+import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.WorkloadPlan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +37,13 @@ public final class NodeAgent {
   public static final String VOTE =
       " -Dagent.members=" + ContainerLayout.CONFIG_FOLDER + "/" + StartScript.MEMBERS_FILE;
 
+  /** The JVM option with which a broker reports an unfinished deployment. */
+  public static final String UNFINISHED =
+      " -Dagent.unfinished=" + ContainerLayout.CONFIG_FOLDER + "/" + NodeAgent.UNFINISHED_FILE;
+
+  /** The name of the file with the time at which an unfinished deployment began. */
+  public static final String UNFINISHED_FILE = "unfinished";
+
   /** The end of a probe, which fails while the agent's file exists, even if that is empty. */
   public static final String PROBE =
       " && { [[ ! -e " + MARKER + " ]] || { read -r why <" + MARKER + "; false; }; }";
@@ -47,6 +56,11 @@ public final class NodeAgent {
   private static final String JAR = pack();
 
   private NodeAgent() {}
+
+  /** Checks whether the nodes report unfinished deployments, which brokers with metrics do. */
+  public static boolean reportsDeployments(WorkloadPlan nodes) {
+    return nodes.role() == NodeRole.BROKER && nodes.port(MonitoringPlan.PORT).isPresent();
+  }
 
   /** Checks whether the nodes wait for their replicas. A single broker has none to wait for. */
   static boolean checksReplicas(Workload workload) {
@@ -85,7 +99,7 @@ public final class NodeAgent {
           "META-INF/MANIFEST.MF",
           ("Manifest-Version: 1.0\nPremain-Class: " + AGENT + "\n")
               .getBytes(StandardCharsets.UTF_8));
-      for (String name : List.of(AGENT, JSON_LAYOUT)) {
+      for (String name : List.of(AGENT, JSON_LAYOUT, PACKAGE + "UnfinishedMetric")) {
         String path = name.replace('.', '/') + ".class";
         try (InputStream file =
             Objects.requireNonNull(NodeAgent.class.getResourceAsStream("/" + path), path)) {

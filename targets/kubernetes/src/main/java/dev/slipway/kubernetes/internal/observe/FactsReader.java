@@ -39,6 +39,12 @@ public final class FactsReader {
   private final PlatformOptions options;
   private final ClusterIds ids;
 
+  /** Whether a read has found no deployed cluster. */
+  private boolean isNew;
+
+  /** The Kubernetes nodes of the pods of a new cluster, which replace its first addresses. */
+  private Map<String, String> firstPlacement = Map.of();
+
   public FactsReader(TargetContext target) {
     this.client = target.client();
     this.providers = target.providers();
@@ -56,9 +62,23 @@ public final class FactsReader {
     ids.adopt(clusterId);
   }
 
+  /**
+   * Leaves out the advertised addresses in all later reads, if the cluster is new and they are
+   * those of Kubernetes nodes. Returns whether this call has caused that.
+   */
+  public boolean forgetFirstAddresses(ClusterSpec spec) {
+    ListenerNeeds needs = ListenerNeeds.of(spec);
+    if (!isNew || !firstPlacement.isEmpty() || !needs.machines() || needs.placement()) {
+      return false;
+    }
+    firstPlacement = placement(spec);
+    return true;
+  }
+
   /** Reads the facts for a new deployment. */
   public KubernetesFacts read(ClusterSpec spec) {
     RunningCluster running = RunningCluster.read(client, providers, spec);
+    isNew |= running.spec().isEmpty() && running.listeners().isEmpty();
     return read(
         spec,
         running,
@@ -104,7 +124,9 @@ public final class FactsReader {
         .listeners()
         .forEach(
             (broker, listeners) -> {
-              facts.advertisedListener(broker, listeners.toString());
+              if (!firstPlacement.containsKey(broker)) {
+                facts.advertisedListener(broker, listeners.toString());
+              }
               ports.putAll(listeners.ports());
             });
     ports.forEach(facts::listenerPort);
@@ -120,7 +142,7 @@ public final class FactsReader {
       kubernetesNodes().forEach(facts::machine);
     }
     if (needs.placement() || (requiresNodes.test(needs) && running.spec().isPresent())) {
-      placement(spec).forEach(facts::placement);
+      (firstPlacement.isEmpty() ? placement(spec) : firstPlacement).forEach(facts::placement);
     }
     if (needs.hostPorts()) {
       podSecurity(spec).ifPresent(facts::podSecurity);

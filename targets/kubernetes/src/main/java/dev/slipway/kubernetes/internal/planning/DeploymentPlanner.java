@@ -2,7 +2,9 @@ package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.planning.internal.check.LimitChecks;
@@ -109,6 +111,19 @@ public final class DeploymentPlanner {
   /** Sets how many controllers are members of the quorum in the following plans. */
   public void setQuorumMembers(int controllers) {
     reader.admit(controllers);
+  }
+
+  /**
+   * Lets the brokers of a new cluster advertise their own Kubernetes nodes in the following plans,
+   * if their volumes keep them in certain zones. These nodes were unknown when the brokers started.
+   *
+   * @return whether the following plans may differ
+   */
+  public boolean advertiseOwnNodes() {
+    KafkaSpec kafka = spec.kafka();
+    return kafka.storage() instanceof StorageSpec.Persistent
+        && (kafka.rackLabel().isPresent() || !kafka.placement().spread().isEmpty())
+        && reader.forgetFirstAddresses(spec);
   }
 
   public KubernetesFacts facts(ClusterSpec of) {

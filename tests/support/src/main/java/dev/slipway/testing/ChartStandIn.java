@@ -1,8 +1,5 @@
-package dev.slipway.it.kubernetes;
+package dev.slipway.testing;
 
-import dev.slipway.core.internal.text.CompressedText;
-import dev.slipway.core.plan.Endpoint;
-import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -20,11 +17,14 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,22 +36,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * A release with the names, labels, ports, folders, users and settings of Bitnami's Kafka chart. It
  * runs the official images, with scripts of its own.
  */
-final class ChartStandIn {
-  static final String RELEASE = "shop";
-  static final String NAME = "shop-kafka";
-  static final Map<String, String> USERS =
+public final class ChartStandIn {
+  public static final String RELEASE = "shop";
+  public static final String NAME = "shop-kafka";
+  public static final Map<String, String> USERS =
       new TreeMap<>(Map.of("user1", "first-$ecret", "user2", "second secret"));
 
+  private static final String APP = "app.kubernetes.io/name";
+  private static final String INSTANCE = "app.kubernetes.io/instance";
+  private static final String COMPONENT = "app.kubernetes.io/component";
+  private static final String PART_OF = "app.kubernetes.io/part-of";
+  private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final long USER = 1001;
   private static final String BROKERS_PASSWORD = "between-brokers";
 
   /** The ways in which external clients reach the brokers. */
-  enum External {
+  public enum External {
     NONE,
     NODE_PORT,
     LOAD_BALANCER
@@ -70,19 +76,19 @@ final class ChartStandIn {
   private String interBrokerMechanism = "PLAIN";
   private External external = External.NONE;
   private boolean isSubchart;
-  private final Map<String, Endpoint> externalAddresses = new TreeMap<>();
+  private final Map<String, String> externalAddresses = new TreeMap<>();
 
   /**
    * @param chart the major version of the chart
    */
-  ChartStandIn(KubernetesClient client, String namespace, int chart) {
+  public ChartStandIn(KubernetesClient client, String namespace, int chart) {
     this.client = client;
     this.namespace = namespace;
     this.serversNamespace = namespace;
     this.chart = chart;
   }
 
-  ChartStandIn version(String kafka) {
+  public ChartStandIn version(String kafka) {
     version = kafka;
     return this;
   }
@@ -91,61 +97,66 @@ final class ChartStandIn {
    * Adds ZooKeeper: as a subchart in the namespace of Kafka, and as a release of its own in
    * another.
    */
-  ChartStandIn zookeeper(int count, String in) {
+  public ChartStandIn zookeeper(int count, String in) {
     servers = count;
     serversNamespace = in;
     return this;
   }
 
-  ChartStandIn combined(int count) {
+  public ChartStandIn combined(int count) {
     controllers = count;
     return this;
   }
 
-  ChartStandIn brokers(int count) {
+  public ChartStandIn controllers(int count) {
+    controllerRoles = "controller";
+    return combined(count);
+  }
+
+  public ChartStandIn brokers(int count) {
     brokers = count;
     return this;
   }
 
-  ChartStandIn plaintext() {
+  public ChartStandIn plaintext() {
     hasSasl = false;
     return this;
   }
 
-  ChartStandIn betweenBrokers(String mechanism) {
+  public ChartStandIn betweenBrokers(String mechanism) {
     interBrokerMechanism = mechanism;
     return this;
   }
 
-  ChartStandIn external(External way) {
+  public ChartStandIn external(External way) {
     external = way;
     return this;
   }
 
-  ChartStandIn asSubchart() {
+  public ChartStandIn asSubchart() {
     isSubchart = true;
     return this;
   }
 
-  String namespace() {
+  public String namespace() {
     return namespace;
   }
 
-  boolean hasSasl() {
+  public boolean hasSasl() {
     return hasSasl;
   }
 
-  boolean usesZooKeeper() {
+  public boolean usesZooKeeper() {
     return servers > 0;
   }
 
   /** Returns the address of the external listener of each broker, by the name of its pod. */
-  Map<String, Endpoint> externalAddresses() {
+  public Map<String, String> externalAddresses() {
     return externalAddresses;
   }
 
   /** Returns the pods of all nodes that have been brokers, by id. */
-  Map<Integer, String> brokerPods() {
+  public Map<Integer, String> brokerPods() {
     Map<Integer, String> pods = new TreeMap<>();
     for (Nodes nodes : nodes()) {
       if (!nodes.roles.equals("controller")) {
@@ -181,7 +192,7 @@ final class ChartStandIn {
   }
 
   /** Creates all objects, and waits until the pods are ready. */
-  ChartStandIn install() {
+  public ChartStandIn install() {
     record(namespace, RELEASE, isSubchart ? "store" : "kafka", isSubchart ? "kafka" : "zookeeper");
     if (servers > 0) {
       installZooKeeper();
@@ -201,7 +212,7 @@ final class ChartStandIn {
             .build());
     Map<String, String> selector = labels(isOld() ? "kafka" : "");
     if (!isOld()) {
-      selector.put(Labels.PART_OF, "kafka");
+      selector.put(PART_OF, "kafka");
     }
     Map<String, Integer> ports = new TreeMap<>(Map.of(portName("client"), 9092));
     if (external == External.LOAD_BALANCER) {
@@ -245,14 +256,14 @@ final class ChartStandIn {
   }
 
   /** Does what an upgrade with {@code controller.controllerOnly=true} does. */
-  void dedicateControllers() {
+  public void dedicateControllers() {
     controllerRoles = "controller";
     externalAddresses.keySet().removeIf(pod -> pod.startsWith(NAME + "-controller"));
     installNodes(nodes().get(0));
     awaitReady();
   }
 
-  void awaitReady() {
+  public void awaitReady() {
     for (String in : Set.copyOf(List.of(namespace, serversNamespace))) {
       for (StatefulSet set : client.apps().statefulSets().inNamespace(in).list().getItems()) {
         client
@@ -281,10 +292,9 @@ final class ChartStandIn {
   }
 
   private static Map<String, String> labels(String component) {
-    Map<String, String> labels =
-        new TreeMap<>(Map.of(Labels.NAME, "kafka", Labels.INSTANCE, RELEASE));
+    Map<String, String> labels = new TreeMap<>(Map.of(APP, "kafka", INSTANCE, RELEASE));
     if (!component.isEmpty()) {
-      labels.put(Labels.COMPONENT, component);
+      labels.put(COMPONENT, component);
     }
     return labels;
   }
@@ -292,21 +302,21 @@ final class ChartStandIn {
   private Map<String, String> selector(String component) {
     Map<String, String> selector = labels(component);
     if (!isOld()) {
-      selector.put(Labels.PART_OF, "kafka");
+      selector.put(PART_OF, "kafka");
     }
     return selector;
   }
 
   private ObjectMeta metadata(String name, Map<String, String> labels) {
-    boolean ofServers = "zookeeper".equals(labels.get(Labels.NAME));
+    boolean ofServers = "zookeeper".equals(labels.get(APP));
     String in = ofServers ? serversNamespace : namespace;
     return new ObjectMetaBuilder()
         .withNamespace(in)
         .withName(name)
         .withLabels(labels)
-        .addToLabels(Labels.MANAGED_BY, "Helm")
+        .addToLabels(MANAGED_BY, "Helm")
         .addToLabels("helm.sh/chart", ofServers ? "zookeeper-13.7.4" : "kafka-" + chart + ".1.0")
-        .addToAnnotations("meta.helm.sh/release-name", labels.get(Labels.INSTANCE))
+        .addToAnnotations("meta.helm.sh/release-name", labels.get(INSTANCE))
         .addToAnnotations("meta.helm.sh/release-namespace", in)
         .build();
   }
@@ -327,8 +337,18 @@ final class ChartStandIn {
             .withLabels(
                 Map.of("owner", "helm", "name", release, "status", "deployed", "version", "1"))
             .endMetadata()
-            .withStringData(Map.of("release", CompressedText.encode(json)))
+            .withStringData(Map.of("release", compressed(json)))
             .build());
+  }
+
+  private static String compressed(String text) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream gzip = new GZIPOutputStream(bytes)) {
+      gzip.write(text.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
   private static ServiceBuilder service(
@@ -356,11 +376,11 @@ final class ChartStandIn {
     String name = zookeeperName();
     Map<String, String> labels =
         Map.of(
-            Labels.NAME,
+            APP,
             "zookeeper",
-            Labels.INSTANCE,
+            INSTANCE,
             isOwnRelease ? "zookeeper" : RELEASE,
-            Labels.COMPONENT,
+            COMPONENT,
             "zookeeper");
     Map<String, Integer> ports =
         new TreeMap<>(Map.of("client", 2181, "follower", 2888, "election", 3888));
@@ -439,7 +459,9 @@ final class ChartStandIn {
             .withPublishNotReadyAddresses(!isOld() || controllers > 0)
             .endSpec()
             .build());
-    for (int ordinal = 0; ordinal < nodes.count && external != External.NONE; ordinal++) {
+    for (int ordinal = 0;
+        ordinal < nodes.count && ports(nodes).containsKey("external");
+        ordinal++) {
       String pod = nodes.name + "-" + ordinal;
       Service service =
           apply(
@@ -455,30 +477,32 @@ final class ChartStandIn {
       externalAddresses.put(
           pod,
           external == External.NODE_PORT
-              ? new Endpoint(
-                  client
-                      .nodes()
-                      .list()
-                      .getItems()
-                      .get(0)
-                      .getStatus()
-                      .getAddresses()
-                      .get(0)
-                      .getAddress(),
-                  service.getSpec().getPorts().get(0).getNodePort())
-              : new Endpoint(
-                  client
-                      .resource(service)
-                      .waitUntilCondition(
-                          now -> !now.getStatus().getLoadBalancer().getIngress().isEmpty(),
-                          5,
-                          TimeUnit.MINUTES)
-                      .getStatus()
-                      .getLoadBalancer()
-                      .getIngress()
-                      .get(0)
-                      .getIp(),
-                  9094));
+              ? "%s:%d"
+                  .formatted(
+                      client
+                          .nodes()
+                          .list()
+                          .getItems()
+                          .get(0)
+                          .getStatus()
+                          .getAddresses()
+                          .get(0)
+                          .getAddress(),
+                      service.getSpec().getPorts().get(0).getNodePort())
+              : "%s:%d"
+                  .formatted(
+                      client
+                          .resource(service)
+                          .waitUntilCondition(
+                              now -> !now.getStatus().getLoadBalancer().getIngress().isEmpty(),
+                              5,
+                              TimeUnit.MINUTES)
+                          .getStatus()
+                          .getLoadBalancer()
+                          .getIngress()
+                          .get(0)
+                          .getIp(),
+                      9094));
     }
   }
 
@@ -610,7 +634,7 @@ final class ChartStandIn {
                 "EXTERNAL_ACCESS_ADDRESSES",
                 externalAddresses.entrySet().stream()
                     .filter(pod -> pod.getKey().startsWith(nodes.name))
-                    .map(pod -> pod.getValue().toString())
+                    .map(pod -> pod.getValue())
                     .collect(Collectors.joining(" "))));
     List<Volume> volumes = new ArrayList<>();
     if (servers == 0) {

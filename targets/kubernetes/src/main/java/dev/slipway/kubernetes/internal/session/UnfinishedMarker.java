@@ -1,0 +1,37 @@
+package dev.slipway.kubernetes.internal.session;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.image.NodeAgent;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The time at which an unfinished deployment began, in a file from which brokers with metrics
+ * report it. The file is empty after a complete deployment.
+ */
+public final class UnfinishedMarker {
+  private final Optional<UnrenderedFile> file;
+
+  public UnfinishedMarker(KubernetesClient client, ClusterPlan plan) {
+    this.file =
+        plan.workload(NodeRole.BROKER)
+            .filter(NodeAgent::reportsDeployments)
+            .map(brokers -> new UnrenderedFile(client, brokers, NodeAgent.UNFINISHED_FILE));
+  }
+
+  /** Writes the present time, unless an earlier deployment is unfinished. */
+  public void set() {
+    file.filter(UnfinishedMarker::isEmpty)
+        .ifPresent(empty -> empty.write(Long.toString(Instant.now().getEpochSecond())));
+  }
+
+  public void clear() {
+    file.filter(there -> !isEmpty(there)).ifPresent(there -> there.write(""));
+  }
+
+  private static boolean isEmpty(UnrenderedFile file) {
+    return file.read().stream().flatMap(Optional::stream).allMatch(String::isEmpty);
+  }
+}
