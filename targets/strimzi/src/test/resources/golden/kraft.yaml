@@ -205,9 +205,9 @@ spec:
       priorityClassName: "high"
       terminationGracePeriodSeconds: 600
       volumes:
-      - name: "mount-0"
-        configMap:
+      - configMap:
           name: "rules"
+        name: "mount-0"
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -226,23 +226,23 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
               matchLabels:
-                strimzi.io/cluster: "orders"
                 strimzi.io/pool-name: "orders-broker"
+                strimzi.io/cluster: "orders"
             topologyKey: "kubernetes.io/hostname"
       tolerations:
-      - key: "dedicated"
+      - effect: "NoSchedule"
+        key: "dedicated"
         operator: "Equal"
         value: "kafka"
-        effect: "NoSchedule"
       topologySpreadConstraints:
-      - maxSkew: 1
+      - labelSelector:
+          matchLabels:
+            strimzi.io/pool-name: "orders-broker"
+            strimzi.io/cluster: "orders"
+        maxSkew: 1
+        minDomains: 3
         topologyKey: "topology.kubernetes.io/zone"
         whenUnsatisfiable: "DoNotSchedule"
-        labelSelector:
-          matchLabels:
-            strimzi.io/cluster: "orders"
-            strimzi.io/pool-name: "orders-broker"
-        minDomains: 3
     kafkaContainer:
       env:
       - name: "GREETING"
@@ -250,8 +250,8 @@ spec:
       - name: "TOKEN"
         valueFrom:
           secretKeyRef:
-            name: "tokens"
             key: "kafka"
+            name: "tokens"
       volumeMounts:
       - name: "mount-0"
         mountPath: "/mnt/rules"
@@ -315,9 +315,9 @@ spec:
       priorityClassName: "high"
       terminationGracePeriodSeconds: 600
       volumes:
-      - name: "mount-0"
-        configMap:
+      - configMap:
           name: "rules"
+        name: "mount-0"
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -336,23 +336,23 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
               matchLabels:
-                strimzi.io/cluster: "orders"
                 strimzi.io/pool-name: "orders-controller"
+                strimzi.io/cluster: "orders"
             topologyKey: "kubernetes.io/hostname"
       tolerations:
-      - key: "dedicated"
+      - effect: "NoSchedule"
+        key: "dedicated"
         operator: "Equal"
         value: "kafka"
-        effect: "NoSchedule"
       topologySpreadConstraints:
-      - maxSkew: 1
+      - labelSelector:
+          matchLabels:
+            strimzi.io/pool-name: "orders-controller"
+            strimzi.io/cluster: "orders"
+        maxSkew: 1
+        minDomains: 3
         topologyKey: "topology.kubernetes.io/zone"
         whenUnsatisfiable: "DoNotSchedule"
-        labelSelector:
-          matchLabels:
-            strimzi.io/cluster: "orders"
-            strimzi.io/pool-name: "orders-controller"
-        minDomains: 3
     kafkaContainer:
       env:
       - name: "GREETING"
@@ -360,8 +360,8 @@ spec:
       - name: "TOKEN"
         valueFrom:
           secretKeyRef:
-            name: "tokens"
             key: "kafka"
+            name: "tokens"
       volumeMounts:
       - name: "mount-0"
         mountPath: "/mnt/rules"

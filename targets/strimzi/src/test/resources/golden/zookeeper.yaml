@@ -112,9 +112,9 @@ spec:
         priorityClassName: "high"
         terminationGracePeriodSeconds: 600
         volumes:
-        - name: "mount-0"
-          configMap:
+        - configMap:
             name: "rules"
+          name: "mount-0"
         affinity:
           nodeAffinity:
             requiredDuringSchedulingIgnoredDuringExecution:
@@ -136,18 +136,18 @@ spec:
                   strimzi.io/name: "legacy-zookeeper"
               topologyKey: "kubernetes.io/hostname"
         tolerations:
-        - key: "dedicated"
+        - effect: "NoSchedule"
+          key: "dedicated"
           operator: "Equal"
           value: "kafka"
-          effect: "NoSchedule"
         topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: "topology.kubernetes.io/zone"
-          whenUnsatisfiable: "DoNotSchedule"
-          labelSelector:
+        - labelSelector:
             matchLabels:
               strimzi.io/name: "legacy-zookeeper"
+          maxSkew: 1
           minDomains: 3
+          topologyKey: "topology.kubernetes.io/zone"
+          whenUnsatisfiable: "DoNotSchedule"
       zookeeperContainer:
         env:
         - name: "GREETING"
@@ -155,8 +155,8 @@ spec:
         - name: "TOKEN"
           valueFrom:
             secretKeyRef:
-              name: "tokens"
               key: "kafka"
+              name: "tokens"
         volumeMounts:
         - name: "mount-0"
           mountPath: "/mnt/rules"
@@ -214,10 +214,10 @@ spec:
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
-          - weight: 100
-            podAffinityTerm:
+          - podAffinityTerm:
               labelSelector:
                 matchLabels:
-                  strimzi.io/cluster: "legacy"
                   strimzi.io/pool-name: "legacy-broker"
+                  strimzi.io/cluster: "legacy"
               topologyKey: "kubernetes.io/hostname"
+            weight: 100

@@ -109,4 +109,14 @@ public interface ReplicaAdmin {
    * @throws IllegalStateException if the controllers refuse; the message has the reason
    */
   void forget(int broker);
+
+  /**
+   * Gives each partition in which a broker is out of sync another leader among the replicas in
+   * sync. The order of the replicas stays. By default nothing is changed.
+   *
+   * @return the number of these partitions
+   */
+  default int changeLeadersOf(int follower) {
+    return 0;
+  }
 }

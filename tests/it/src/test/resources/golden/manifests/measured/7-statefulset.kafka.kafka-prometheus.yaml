@@ -22,8 +22,8 @@ spec:
   template:
     metadata:
       annotations:
-        slipway.dev/config-hash: "fe72759f6d4e"
-        slipway.dev/node-hashes: "kafka-prometheus-0=fe72759f6d4e"
+        slipway.dev/config-hash: "cf4d04d5e2ab"
+        slipway.dev/node-hashes: "kafka-prometheus-0=cf4d04d5e2ab"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "kafka"

@@ -64,7 +64,9 @@ spec:
           value: "-Dlog4j.configuration=file:/etc/slipway/log4j.properties"
         - name: "KAFKA_OPTS"
           value: "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa -Xlog:cds=off,cds+dynamic=off\
-            \ -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
+            \ -XX:+ExitOnOutOfMemoryError -javaagent:/etc/slipway/slipway-agent.jar\
+            \ -Dagent.unfinished=/etc/slipway/unfinished -Dsun.net.inetaddr.ttl=5\
+            \ -Dsun.net.inetaddr.negative.ttl=0"
         - name: "LOG_DIR"
           value: "/tmp/logs"
         - name: "SERVER_OPTS"

@@ -38,6 +38,9 @@ data:
     - kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent,*
     - kafka.log:type=Log,name=Size,*
     - kafka.log:type=LogManager,name=OfflineLogDirectoryCount,*
+    - slipway:type=UnfinishedDeployment # needs no restart
+    - kafka.server:type=FollowerReplication # needs no restart
+    - kafka.server:type=ReplicaManager,name=ReassigningPartitions # needs no restart
     rules:
     - pattern: kafka\.server<type=ReplicaManager, name=PartitionCount><>Value
       name: kafka_server_replicamanager_partitioncount
@@ -156,3 +159,6 @@ data:
       type: GAUGE
       help: folders that failed
       cache: true
+    - {pattern: 'slipway<type=UnfinishedDeployment><>AsLong', name: slipway_unfinished_deployment_timestamp_seconds, type: GAUGE} # needs no restart
+    - {pattern: 'kafka.server<type=FollowerReplication><>byte-rate', name: kafka_server_followerreplication_byte_rate, type: GAUGE} # needs no restart
+    - {pattern: 'kafka.server<type=ReplicaManager, name=ReassigningPartitions><>Value', name: kafka_server_replicamanager_reassigningpartitions, type: GAUGE} # needs no restart

@@ -29,8 +29,8 @@ spec:
         slipway.dev/mesh: "istio"
         traffic.sidecar.istio.io/excludeInboundPorts: ""
         traffic.sidecar.istio.io/includeInboundPorts: "*"
-        slipway.dev/config-hash: "4c6a894c2521"
-        slipway.dev/node-hashes: "kafka-prometheus-0=4c6a894c2521"
+        slipway.dev/config-hash: "d5f39857f18c"
+        slipway.dev/node-hashes: "kafka-prometheus-0=d5f39857f18c"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "kafka"

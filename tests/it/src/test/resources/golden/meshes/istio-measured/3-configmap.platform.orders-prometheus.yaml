@@ -67,6 +67,26 @@ data:
         annotations:
           summary: 'Cluster platform/orders: {{ $value }} of 3 controllers respond'
           description: The quorum is lost if fewer than 2 are left.
+      - alert: KafkaDeploymentUnfinished
+        expr: min(slipway_unfinished_deployment_timestamp_seconds{cluster="orders",namespace="platform"} > 0) < time() - 3600 unless on () max(process_start_time_seconds{cluster="orders",namespace="platform"}) > time() - 3600 unless on () sum(kafka_server_replicamanager_reassigningpartitions{cluster="orders",namespace="platform"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+          cluster: orders
+          namespace: platform
+        annotations:
+          summary: 'Cluster platform/orders: a deployment is unfinished, and no server has restarted for an hour'
+          description: Deploy the specification again, which continues. diff(...) lists the remaining steps.
+      - alert: KafkaThrottleRemains
+        expr: max(kafka_server_followerreplication_byte_rate{cluster="orders",namespace="platform"}) > 0 unless on () sum(kafka_server_replicamanager_reassigningpartitions{cluster="orders",namespace="platform"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+          cluster: orders
+          namespace: platform
+        annotations:
+          summary: 'Cluster platform/orders: replication is throttled, though no partition moves'
+          description: A broker that falls behind may never catch up. Deploy again, which removes the throttle of Slipway. Remove another by kafka-reassign-partitions.sh --verify.
       - alert: KafkaConsumerLagGrows
         expr: sum by (consumergroup, topic) (delta(kafka_consumergroup_lag{cluster="orders",namespace="platform"}[5m])) > 0 and sum by (consumergroup, topic) (min_over_time(kafka_consumergroup_lag{cluster="orders",namespace="platform"}[5m])) > 0
         for: 5m

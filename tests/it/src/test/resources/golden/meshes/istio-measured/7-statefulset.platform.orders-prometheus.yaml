@@ -29,8 +29,8 @@ spec:
         slipway.dev/mesh: "istio"
         traffic.sidecar.istio.io/excludeInboundPorts: ""
         traffic.sidecar.istio.io/includeInboundPorts: "*"
-        slipway.dev/config-hash: "5453d82da226"
-        slipway.dev/node-hashes: "orders-prometheus-0=5453d82da226"
+        slipway.dev/config-hash: "03ca876570d5"
+        slipway.dev/node-hashes: "orders-prometheus-0=03ca876570d5"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "orders"

@@ -75,7 +75,8 @@ spec:
         - name: "KAFKA_OPTS"
           value: "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa -Xlog:cds=off,cds+dynamic=off\
             \ -XX:+ExitOnOutOfMemoryError -javaagent:/etc/slipway/slipway-agent.jar=/tmp/catching-up\
-            \ -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
+            \ -Dagent.unfinished=/etc/slipway/unfinished -Dsun.net.inetaddr.ttl=5\
+            \ -Dsun.net.inetaddr.negative.ttl=0"
         - name: "LOG_DIR"
           value: "/tmp/logs"
         - name: "SERVER_OPTS"

@@ -29,8 +29,8 @@ spec:
         slipway.dev/mesh: "istio"
         traffic.sidecar.istio.io/excludeInboundPorts: ""
         traffic.sidecar.istio.io/includeInboundPorts: "*"
-        slipway.dev/config-hash: "101005b94710"
-        slipway.dev/node-hashes: "kafka-prometheus-0=101005b94710"
+        slipway.dev/config-hash: "bdf74f75a894"
+        slipway.dev/node-hashes: "kafka-prometheus-0=bdf74f75a894"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "kafka"

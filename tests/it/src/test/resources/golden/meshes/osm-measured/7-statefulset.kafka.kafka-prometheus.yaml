@@ -23,8 +23,8 @@ spec:
     metadata:
       annotations:
         slipway.dev/mesh: "osm"
-        slipway.dev/config-hash: "a32a44479e29"
-        slipway.dev/node-hashes: "kafka-prometheus-0=a32a44479e29"
+        slipway.dev/config-hash: "d298bf349e6d"
+        slipway.dev/node-hashes: "kafka-prometheus-0=d298bf349e6d"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "kafka"

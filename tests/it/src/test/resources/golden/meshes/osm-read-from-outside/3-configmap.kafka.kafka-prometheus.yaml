@@ -67,6 +67,26 @@ data:
         annotations:
           summary: 'Cluster kafka/kafka: {{ $value }} of 3 controllers respond'
           description: The quorum is lost if fewer than 2 are left.
+      - alert: KafkaDeploymentUnfinished
+        expr: min(slipway_unfinished_deployment_timestamp_seconds{cluster="kafka",namespace="kafka"} > 0) < time() - 3600 unless on () max(process_start_time_seconds{cluster="kafka",namespace="kafka"}) > time() - 3600 unless on () sum(kafka_server_replicamanager_reassigningpartitions{cluster="kafka",namespace="kafka"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+          cluster: kafka
+          namespace: kafka
+        annotations:
+          summary: 'Cluster kafka/kafka: a deployment is unfinished, and no server has restarted for an hour'
+          description: Deploy the specification again, which continues. diff(...) lists the remaining steps.
+      - alert: KafkaThrottleRemains
+        expr: max(kafka_server_followerreplication_byte_rate{cluster="kafka",namespace="kafka"}) > 0 unless on () sum(kafka_server_replicamanager_reassigningpartitions{cluster="kafka",namespace="kafka"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+          cluster: kafka
+          namespace: kafka
+        annotations:
+          summary: 'Cluster kafka/kafka: replication is throttled, though no partition moves'
+          description: A broker that falls behind may never catch up. Deploy again, which removes the throttle of Slipway. Remove another by kafka-reassign-partitions.sh --verify.
   prometheus.yml: |
     global:
       scrape_interval: 15s

@@ -24,8 +24,8 @@ spec:
       annotations:
         openservicemesh.io/inbound-port-exclusion-list: "9090"
         slipway.dev/mesh: "osm"
-        slipway.dev/config-hash: "f51903535273"
-        slipway.dev/node-hashes: "kafka-prometheus-0=f51903535273"
+        slipway.dev/config-hash: "370d37c84cd8"
+        slipway.dev/node-hashes: "kafka-prometheus-0=370d37c84cd8"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "kafka"

@@ -11,6 +11,7 @@ import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Until;
+import dev.slipway.verify.internal.admin.KafkaAdmin;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -218,8 +220,8 @@ class BadDaysClusterTest {
     pod("broker-3").delete();
     Until.met(() -> admin.describeCluster().nodes().get().size() == 3);
 
+    changesLeadersOfDeadFollower(admin);
     real.target().deploy(spec(3, 500)).close();
-
     nodes.forEach(node -> setAvailable(node, true));
     assertThat(pod("broker-3").get()).isNull();
     Until.met(
@@ -227,6 +229,28 @@ class BadDaysClusterTest {
             SlowFollowers.partitions(admin)
                 .allMatch(
                     partition -> partition.isr().size() == 3 && partition.replicas().size() == 3));
+  }
+
+  /** Tests the remedy for a leader that adds no follower to the replicas in sync. */
+  private static void changesLeadersOfDeadFollower(Admin admin) throws Exception {
+    Predicate<TopicPartitionInfo> ofDead =
+        partition ->
+            partition.replicas().stream().anyMatch(node -> node.id() == 3)
+                && partition.isr().size() == 2;
+    Until.met(() -> SlowFollowers.partitions(admin).anyMatch(ofDead));
+    List<TopicPartitionInfo> before = SlowFollowers.partitions(admin).toList();
+    assertThat(new KafkaAdmin(admin).replicas().changeLeadersOf(3))
+        .isEqualTo(before.stream().filter(ofDead).count());
+    Until.met(
+        () -> {
+          List<TopicPartitionInfo> after = SlowFollowers.partitions(admin).toList();
+          return IntStream.range(0, before.size())
+              .allMatch(
+                  i ->
+                      after.get(i).replicas().equals(before.get(i).replicas())
+                          && ofDead.test(before.get(i))
+                              != after.get(i).leader().equals(before.get(i).leader()));
+        });
   }
 
   /** Drains the Kubernetes node of a broker, whose volume is then attached to another one. */

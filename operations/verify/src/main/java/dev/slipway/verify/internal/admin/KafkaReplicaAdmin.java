@@ -271,6 +271,51 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
   }
 
   @Override
+  public int changeLeadersOf(int follower) {
+    Map<TopicPartition, List<Integer>> orders = new HashMap<>();
+    List<PartitionReplicas> reordered = new ArrayList<>();
+    try {
+      Set<TopicPartition> moving =
+          answer(admin.listPartitionReassignments().reassignments()).keySet();
+      for (TopicDescription topic : TopicReader.all(admin)) {
+        for (TopicPartitionInfo partition : topic.partitions()) {
+          TopicPartition key = new TopicPartition(topic.name(), partition.partition());
+          List<Integer> order = partition.replicas().stream().map(Node::id).toList();
+          List<Integer> others =
+              partition.isr().stream()
+                  .filter(node -> !node.equals(partition.leader()))
+                  .map(Node::id)
+                  .toList();
+          if (order.contains(follower)
+              && partition.isr().stream().noneMatch(node -> node.id() == follower)
+              && !others.isEmpty()
+              && !moving.contains(key)) {
+            orders.put(key, order);
+            reordered.add(
+                new PartitionReplicas(
+                    topic.name(),
+                    partition.partition(),
+                    Stream.concat(Stream.of(others.get(0)), order.stream()).distinct().toList(),
+                    0));
+          }
+        }
+      }
+      for (PartitionReplicas partition : reordered) {
+        begin(partition);
+      }
+      lead(reordered);
+      for (Map.Entry<TopicPartition, List<Integer>> order : orders.entrySet()) {
+        begin(
+            new PartitionReplicas(
+                order.getKey().topic(), order.getKey().partition(), order.getValue(), 0));
+      }
+      return reordered.size();
+    } catch (ExecutionException | TimeoutException e) {
+      throw KafkaAdmin.failure(e);
+    }
+  }
+
+  @Override
   public List<String> inSyncOnlyOn(Set<Integer> brokers) {
     return select(
             partition ->

@@ -53,6 +53,8 @@ public final class CatchUpAgent {
    */
   private static final Duration SILENCE = Duration.ofMinutes(2);
 
+  private static final Duration PAUSE_AFTER_SHUTDOWN = Duration.ofSeconds(2);
+
   private final Path marker;
   private final Map<String, String> settings;
 
@@ -94,8 +96,29 @@ public final class CatchUpAgent {
       Thread thread = new Thread(agent::run, "slipway-catch-up");
       thread.setDaemon(true);
       thread.start();
+      if (agent.isBroker()) {
+        int port = agent.port(agent.setting("inter.broker.listener.name"));
+        Runtime.getRuntime()
+            .addShutdownHook(new Thread(() -> pauseAfterShutdown(port), "slipway-pause"));
+      }
     } catch (IOException | RuntimeException e) {
       warn(e);
+    }
+  }
+
+  /**
+   * Keeps the pod for a while after the broker has closed its ports. Clients try to connect until
+   * their metadata lacks the broker. The pod refuses them at once, but an attempt that reaches a
+   * deleted pod gets no response, and blocks all writes to that broker for up to 30 seconds.
+   */
+  private static void pauseAfterShutdown(int port) {
+    try {
+      while (isOpen(port)) {
+        Thread.sleep(SHORTEST_PAUSE_MILLIS);
+      }
+      Thread.sleep(PAUSE_AFTER_SHUTDOWN.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

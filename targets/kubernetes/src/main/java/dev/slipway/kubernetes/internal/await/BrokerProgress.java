@@ -38,6 +38,7 @@ public final class BrokerProgress {
   private final Map<String, Backlog> least = new ConcurrentHashMap<>();
   private final Map<String, Deadline> stalls = new ConcurrentHashMap<>();
   private final Set<String> restarted = ConcurrentHashMap.newKeySet();
+  private final Set<String> withOtherLeaders = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
   private Deadline pause;
 
@@ -134,17 +135,23 @@ public final class BrokerProgress {
   }
 
   /**
-   * Restarts a broker once that doesn't catch up during a migration. The controllers take over
-   * while the last broker starts, and it can then stay out of sync. They send all states again to a
-   * broker that registers.
+   * Helps a broker that doesn't catch up during a migration. The controllers take over while the
+   * last broker starts, and a leader can then lose its request to add the broker to the replicas in
+   * sync. First the partitions get other leaders. Then the broker restarts once, since controllers
+   * send all states again to a broker that registers.
    */
   private void restartIfStalled(BrokerPlan broker, Pod pod, ClusterAdmin admin) {
     Deadline stall = stalls.get(pod.getMetadata().getUid());
-    if (access.plan().spec().migration().isPresent()
-        && stall != null
-        && stall.passed()
-        && admin.whyNotRestart(broker.id()).isEmpty()
-        && restarted.add(broker.name())) {
+    if (access.plan().spec().migration().isEmpty() || stall == null || !stall.passed()) {
+      return;
+    }
+    if (withOtherLeaders.add(pod.getMetadata().getUid())
+        && admin.replicas().changeLeadersOf(broker.id()) > 0) {
+      tracker.report(
+          "await", broker.name() + " doesn't catch up, so its partitions have got other leaders");
+      stall.restart();
+      tracker.beginAnew();
+    } else if (admin.whyNotRestart(broker.id()).isEmpty() && restarted.add(broker.name())) {
       tracker.report("restart", broker.name() + ", since it doesn't catch up");
       client.resource(pod).delete();
       tracker.beginAnew();
