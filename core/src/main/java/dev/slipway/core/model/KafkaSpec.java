@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
@@ -57,13 +58,15 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
   /** The Kafka version. If unspecified, {@value #DEFAULT_VERSION}. */
   @Value.Default
   @Override
-  @Format(TextFormat.VERSION) public String version() {
+  @Format(TextFormat.VERSION)
+  public String version() {
     return DEFAULT_VERSION;
   }
 
   /** The container image. If unspecified, {@code apache/kafka:<version>}. */
   @Override
-  @Format(TextFormat.IMAGE) public abstract Optional<String> image();
+  @Format(TextFormat.IMAGE)
+  public abstract Optional<String> image();
 
   /**
    * The port of the listener CLIENT, for clients inside the Kubernetes cluster. If unspecified,
@@ -90,7 +93,8 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
    *     configs</a>
    */
   @Override
-  @Format(keys = TextFormat.SETTING_NAME, value = TextFormat.SETTING_VALUE) public abstract Map<String, String> settings();
+  @Format(keys = TextFormat.SETTING_NAME, value = TextFormat.SETTING_VALUE)
+  public abstract Map<String, String> settings();
 
   /**
    * JMX access from outside the Kubernetes cluster. If unspecified, the brokers have no reachable
@@ -107,13 +111,25 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
    * @see <a href="https://kafka.apache.org/39/documentation.html#basic_ops_racks">Kafka: balancing
    *     replicas across racks</a>
    */
-  @Format(TextFormat.LABEL_KEY) public abstract Optional<String> rackLabel();
+  @Format(TextFormat.LABEL_KEY)
+  public abstract Optional<String> rackLabel();
 
   /** The listeners with SASL and with existing passwords. If unspecified, none. */
   public abstract Optional<SaslSpec> sasl();
 
   /** The topics that are created before the cluster is reported as ready. If unspecified, none. */
   public abstract List<TopicSpec> topics();
+
+  /**
+   * The choice that {@link #DEFAULT_VERSION} means exactly this version. If unspecified, the
+   * Strimzi operator chooses the version of a cluster that has the default. Other versions are
+   * always exact.
+   */
+  @Value.Default
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean pinVersion() {
+    return false;
+  }
 
   @Value.Check
   KafkaSpec check() {
@@ -144,6 +160,7 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
         SpecPrinter.of("KafkaSpec")
             .value("brokers", brokers())
             .value("version", version())
+            .unless(false, "pinVersion", pinVersion())
             .optional("image", image())
             .unless(DEFAULT_CLIENT_PORT, "clientPort", clientPort())
             .unless(DEFAULT_INTERNAL_PORT, "internalPort", internalPort());
@@ -159,6 +176,9 @@ public abstract non-sealed class KafkaSpec extends VersionedSpec {
   public interface Builder extends VersionedSpec.Builder<KafkaSpec.Builder> {
     /** Sets {@link KafkaSpec#brokers()}. */
     Builder brokers(int brokers);
+
+    /** Sets {@link KafkaSpec#pinVersion()}. */
+    Builder pinVersion(boolean pinVersion);
 
     /** Sets {@link KafkaSpec#clientPort()}. */
     Builder clientPort(int port);

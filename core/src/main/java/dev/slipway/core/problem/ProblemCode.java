@@ -211,7 +211,11 @@ public enum ProblemCode {
   /** A peer of the NetworkPolicies names a listener or metrics to which it can't be admitted. */
   NETWORK_PEER_INVALID("PLAN-141", "Peer of the NetworkPolicies is invalid"),
   /** The NetworkPolicies lock out a client or a Prometheus that the specification names. */
-  NETWORK_PEER_MISSING("PLAN-142", "NetworkPolicies lock out a client");
+  NETWORK_PEER_MISSING("PLAN-142", "NetworkPolicies lock out a client"),
+  /** The specification lacks a part of the cluster or the files that it was read from. */
+  ORIGIN_DIFFERS("PLAN-150", "Cluster differs from its original"),
+  /** A secured cluster permits everything on resources without ACLs. */
+  OPEN_WITHOUT_ACLS("PLAN-151", "Resources without ACLs are open");
 
   private final String id;
   private final String title;

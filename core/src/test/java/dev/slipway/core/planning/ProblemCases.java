@@ -39,6 +39,7 @@ import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NodeAddressType;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
@@ -1340,6 +1341,18 @@ final class ProblemCases {
                 c.mesh(PERMISSIVE)
                     .client(new ServiceAccount("till", "apps"))
                     .networkPolicies(p -> p.client(peer -> peer.namespace("shop")))));
+    add(
+        "a twin without a permission",
+        ProblemCode.ORIGIN_DIFFERS,
+        cluster(
+            c -> c.origin(OriginSpec.builder().omission("ACLs of groups are left out").build())));
+    ClusterSpec secured = cluster(c -> c.security(s -> {}));
+    add(
+        "a secured cluster that is open without ACLs",
+        ProblemCode.OPEN_WITHOUT_ACLS,
+        secured.toBuilder()
+            .kafka(k -> k.setting("allow.everyone.if.no.acl.found", "true"))
+            .build());
     ClusterSpec restricted = cluster(c -> c.networkPolicies(p -> {}));
     add(
         "NetworkPolicies on one machine",

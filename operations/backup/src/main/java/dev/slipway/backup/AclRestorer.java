@@ -1,6 +1,7 @@
 package dev.slipway.backup;
 
 import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.verify.internal.request.Batches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
 
 /**
  * Restores ACLs, quotas, and the settings of brokers, groups and client metrics subscriptions, as
@@ -59,7 +61,9 @@ final class AclRestorer {
       }
     }
     try {
-      AdminCalls.of(admin.createAcls(known).all());
+      for (List<AclBinding> batch : Batches.of(known)) {
+        AdminCalls.of(admin.createAcls(batch).all());
+      }
     } catch (ExecutionException e) {
       notes.add(
           "ACLs: "
@@ -89,8 +93,12 @@ final class AclRestorer {
       return;
     }
     try {
-      AdminCalls.of(
-          admin.alterClientQuotas(quotas.stream().map(AclsAndQuotas::alteration).toList()).all());
+      for (List<ClientQuotaAlteration> batch :
+          Batches.of(
+              quotas.stream().map(AclsAndQuotas::alteration).toList(),
+              quota -> quota.ops().size())) {
+        AdminCalls.of(admin.alterClientQuotas(batch).all());
+      }
     } catch (ExecutionException e) {
       notes.add("quotas: " + e.getCause());
     }

@@ -13,6 +13,7 @@ import dev.slipway.testing.Clients;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
+import dev.slipway.verify.internal.request.Batches;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -27,7 +29,15 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,6 +171,47 @@ class RestoreIntoSpecificationTest {
           .containsOnly("User:billing", "User:foreign");
       assertThat(Permissions.quotas(kafka.clientSettings())).isEmpty();
       Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing"));
+    }
+  }
+
+  @Test
+  @Repeat
+  void restoresMoreAclsThanOneRequestCanHave(@TempDir Path folder) throws Exception {
+    ClusterSpec spec =
+        cluster("many")
+            .kraft()
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(1)
+                        .setting(
+                            "authorizer.class.name",
+                            "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .setting("super.users", "User:ANONYMOUS"))
+            .build();
+    List<AclBinding> acls =
+        IntStream.range(0, 10_500)
+            .mapToObj(
+                number ->
+                    new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "t" + number, PatternType.LITERAL),
+                        new AccessControlEntry(
+                            "User:app", "*", AclOperation.READ, AclPermissionType.ALLOW)))
+            .toList();
+    try (EmbeddedDeployment kafka = target.deploy(spec);
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      for (List<AclBinding> batch : Batches.of(acls)) {
+        admin.createAcls(batch).all().get();
+      }
+      Until.met(
+          () -> admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
+      kafka.backup().to(folder);
+    }
+    try (EmbeddedDeployment kafka = target.deploy(spec);
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      assertThat(kafka.restore().from(folder).notes()).noneMatch(note -> note.startsWith("ACLs"));
+      Until.met(
+          () -> admin.describeAcls(AclBindingFilter.ANY).values().get().size() == acls.size());
     }
   }
 }

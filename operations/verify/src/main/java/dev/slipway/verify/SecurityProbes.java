@@ -2,6 +2,7 @@ package dev.slipway.verify;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -166,8 +167,12 @@ final class SecurityProbes {
     Map<String, Boolean> refused = new LinkedHashMap<>();
     // This response also shows that a closed connection below is a refusal, and no failure of the
     // node.
-    refused.put("no permission", withoutPermission.acls().isEmpty());
-    if (protocol instanceof ListenerSecurity.Tls && !plan.anonymousIsAdmin()) {
+    boolean isRefused = withoutPermission.acls().isEmpty();
+    boolean isOpen = SharedPermissions.isOpen(plan.cluster().spec());
+    if (!isOpen) {
+      refused.put("no permission", isRefused);
+    }
+    if (protocol instanceof ListenerSecurity.Tls && !plan.anonymousIsAdmin() && !isOpen) {
       refused.put("anonymous without permission", with.apply(Map.of()).acls().isEmpty());
     }
     if (!protocol.accepts(Authentication.NONE)) {

@@ -23,7 +23,12 @@ record BrokerSettings(Map<String, String> configured, Map<String, String> inForc
           ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG,
           ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
 
-  static BrokerSettings of(Config config) {
+  /**
+   * Reads the settings. Kafka returns no values for those of an authorizer.
+   *
+   * @param declared the settings in the chart's objects, from which these values are taken
+   */
+  static BrokerSettings of(Config config, Map<String, String> declared) {
     Map<String, String> configured = new TreeMap<>();
     Map<String, String> inForce = new TreeMap<>();
     for (ConfigEntry entry : config.entries()) {
@@ -35,7 +40,13 @@ record BrokerSettings(Map<String, String> configured, Map<String, String> inForc
           .ifPresent(
               synonym ->
                   configured.put(
-                      entry.name(), Objects.requireNonNullElse(synonym.value(), Secrets.MASK)));
+                      entry.name(),
+                      Objects.requireNonNullElseGet(
+                          synonym.value(),
+                          () ->
+                              SettingsTranslator.OF_AUTHORIZER.contains(entry.name())
+                                  ? declared.getOrDefault(entry.name(), Secrets.MASK)
+                                  : Secrets.MASK)));
     }
     return new BrokerSettings(configured, inForce);
   }

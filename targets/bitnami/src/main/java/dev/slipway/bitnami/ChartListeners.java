@@ -71,12 +71,8 @@ record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols)
     return SASL.equals(protocols.get(name));
   }
 
-  /**
-   * Reports what keeps Slipway from connecting to brokers, or from describing them, and returns
-   * whether nothing does.
-   */
-  boolean check(ChartNodes brokers, Findings findings) {
-    int before = findings.obstacles().size();
+  /** Reports what keeps Slipway from connecting to brokers, or from describing them. */
+  void check(ChartNodes brokers, Findings findings) {
     boolean usesKraft = brokers.hasRole("broker");
     if (!ports.keySet().containsAll(Set.of(CLIENT, INTERNAL))
         || !brokers.setting("inter.broker.listener.name").equalsIgnoreCase(INTERNAL)
@@ -99,6 +95,5 @@ record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols)
                 "upgrade the release without TLS, and add secured(...) after finish(); or copy the records into a secured cluster instead");
           }
         });
-    return findings.obstacles().size() == before;
   }
 }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *
  * @param pods the existing pods, by name
  * @param claims the existing claims of the volume template, by the name of their pod
- * @param settings the settings of Kafka in the ConfigMap and in variables, with the chart's
+ * @param settings the settings of Kafka in the ConfigMap, or else in variables, with the chart's
  *     placeholders
  */
 record ChartNodes(
@@ -75,9 +75,18 @@ record ChartNodes(
         .forEach(
             map ->
                 nodes.settings.putAll(properties(map.getData().getOrDefault(SETTINGS_FILE, ""))));
-    for (EnvVar variable : nodes.container().getEnv()) {
+    // The image makes settings from variables only if the chart mounts no file.
+    if (nodes.settings.isEmpty()) {
+      nodes.settings.putAll(nodes.settingsInVariables());
+    }
+    return nodes;
+  }
+
+  Map<String, String> settingsInVariables() {
+    Map<String, String> given = new TreeMap<>();
+    for (EnvVar variable : container().getEnv()) {
       if (variable.getName().startsWith(SETTING_VARIABLE) && variable.getValue() != null) {
-        nodes.settings.put(
+        given.put(
             variable
                 .getName()
                 .substring(SETTING_VARIABLE.length())
@@ -86,10 +95,9 @@ record ChartNodes(
             variable.getValue());
       }
     }
-    nodes
-        .variable("KAFKA_INTER_BROKER_LISTENER_NAME")
-        .ifPresent(name -> nodes.settings.put("inter.broker.listener.name", name));
-    return nodes;
+    variable("KAFKA_INTER_BROKER_LISTENER_NAME")
+        .ifPresent(name -> given.put("inter.broker.listener.name", name));
+    return given;
   }
 
   static Map<String, String> properties(String text) {
@@ -169,15 +177,25 @@ record ChartNodes(
         .findFirst();
   }
 
-  /** Returns the version in the tag of the image, or else in the labels. */
+  /** Returns the version in the tag of the image; empty for a tag such as {@code latest}. */
   Optional<String> version() {
     String image = container().getImage().replaceFirst("@.*", "");
-    return Stream.of(
-            image.substring(image.lastIndexOf(':') + 1),
-            set.getMetadata().getLabels().getOrDefault(Labels.VERSION, ""))
-        .filter(text -> text.matches("\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}(-.*)?"))
-        .map(text -> text.replaceFirst("-.*", ""))
-        .findFirst();
+    return version(image.substring(image.lastIndexOf(':') + 1));
+  }
+
+  /** Returns the version for which the chart was made. The image may have another one. */
+  Optional<String> versionOfChart() {
+    return version(set.getMetadata().getLabels().getOrDefault(Labels.VERSION, ""));
+  }
+
+  private static Optional<String> version(String text) {
+    return text.matches("\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}(-.*)?")
+        ? Optional.of(text.replaceFirst("-.*", ""))
+        : Optional.empty();
+  }
+
+  boolean isZooKeeper() {
+    return container().getName().equals("zookeeper");
   }
 
   /** Returns the text of a variable of the server, or else of an init container. */

@@ -112,6 +112,12 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
               JAAS_USER
                   .matcher(jaas)
                   .results()
+                  // Without SASL for clients, the chart still lists their users, but sets no
+                  // passwords.
+                  .filter(
+                      entry ->
+                          !spec.users().isEmpty()
+                              || !entry.group(2).startsWith("password-placeholder"))
                   .filter(
                       entry ->
                           users.stream()

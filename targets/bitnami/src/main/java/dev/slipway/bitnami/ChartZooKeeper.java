@@ -148,7 +148,10 @@ record ChartZooKeeper(ChartNodes servers, Findings findings) {
             .version(
                 Versions.later(
                     ZooKeeperSpec.DEFAULT_VERSION,
-                    servers.version().orElse(ZooKeeperSpec.DEFAULT_VERSION)));
+                    servers
+                        .version()
+                        .or(servers::versionOfChart)
+                        .orElse(ZooKeeperSpec.DEFAULT_VERSION)));
     NodeOptions options = new NodeOptions(servers, findings);
     options.addTo(spec);
     List<MatchResult> members =
@@ -190,13 +193,16 @@ record ChartZooKeeper(ChartNodes servers, Findings findings) {
       String value = Objects.requireNonNullElse(variable.getValue(), "");
       if (SETTINGS.containsKey(name)) {
         settings.put(SETTINGS.get(name), value);
+      } else if (name.contains("_PROMETHEUS_METRICS")) {
+        findings.omit(
+            servers.name() + ": the metrics are left out; add monitoring(...) after finish()");
       } else if (name.startsWith("ZOO_")
           && !REPLACED.contains(name)
           && (variable.getValueFrom() != null || !value.matches("|no|false"))) {
         findings.refuse(
             servers.place() + ", variable",
             name,
-            "no authentication, TLS, metrics, dataLogDir or further settings",
+            "no authentication, TLS, dataLogDir or further settings",
             "upgrade the release without it, or use withoutZooKeeper()");
       }
     }

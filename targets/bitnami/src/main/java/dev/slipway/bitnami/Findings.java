@@ -20,6 +20,11 @@ final class Findings {
     omissions.add(PrintableText.escaped(omission));
   }
 
+  void addAll(Findings others) {
+    obstacles.addAll(others.obstacles);
+    omissions.addAll(others.omissions);
+  }
+
   List<Obstacle> obstacles() {
     return List.copyOf(obstacles);
   }

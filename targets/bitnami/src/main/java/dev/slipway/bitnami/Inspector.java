@@ -118,7 +118,7 @@ record Inspector(KubernetesClient client, Release release, Findings findings) {
                     : "-(broker|controller)$",
                 "");
     KafkaTranslator translator =
-        new KafkaTranslator(client, brokers, controllers, objects, findings);
+        KafkaTranslator.connect(client, brokers, controllers, objects, findings);
     ClusterSpec.Builder spec =
         ClusterSpec.builder()
             .name(name)
@@ -152,7 +152,7 @@ record Inspector(KubernetesClient client, Release release, Findings findings) {
                 nodes.name()
                     + ": an official image replaces "
                     + nodes.container().getImage()
-                    + "; image(...) names one in another registry"));
+                    + "; image(...) names one in another registry, and rollBack() needs the former one"));
     return new ForeignCluster(
         release.name(),
         spec.build(),

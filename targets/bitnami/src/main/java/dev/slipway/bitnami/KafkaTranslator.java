@@ -59,12 +59,16 @@ final class KafkaTranslator {
   private final Optional<RunningKafka> running;
   private final SettingsTranslator settings;
 
-  /** Connects to the brokers, if nothing prevents it. */
-  KafkaTranslator(
+  private final String version;
+
+  private KafkaTranslator(
       KubernetesClient client,
       ChartNodes brokers,
       Optional<ChartNodes> controllers,
       ReleaseObjects objects,
+      Optional<ChartSasl> sasl,
+      Optional<RunningKafka> running,
+      String version,
       Findings findings) {
     this.client = client;
     this.brokers = brokers;
@@ -72,40 +76,62 @@ final class KafkaTranslator {
     this.objects = objects;
     this.findings = findings;
     this.listeners = ChartListeners.of(brokers);
-    int before = findings.obstacles().size();
-    this.sasl =
-        listeners.check(brokers, findings)
-            ? ChartSasl.read(brokers, listeners, name -> brokers.secret(client, name), findings)
-            : Optional.empty();
-    this.running =
-        findings.obstacles().size() > before
-            ? Optional.empty()
-            : RunningKafka.read(
-                PortForwardDialer.of(client, brokers.namespace()),
-                brokers,
-                listeners.port(ChartListeners.INTERNAL),
-                sasl.map(ChartSasl::atBrokers).orElseGet(ListenerSecurity.Plaintext::new),
-                findings);
+    this.sasl = sasl;
+    this.running = running;
+    this.version = version;
     this.settings =
         new SettingsTranslator(
-            SettingsCatalog.kafkaBroker(Versions.afterKafka(version())),
+            SettingsCatalog.kafkaBroker(Versions.afterKafka(version)),
             brokers.hasRole("broker"),
             findings);
   }
 
+  /** Reads the state of the brokers, unless their listeners or passwords prevent that. */
+  static KafkaTranslator connect(
+      KubernetesClient client,
+      ChartNodes brokers,
+      Optional<ChartNodes> controllers,
+      ReleaseObjects objects,
+      Findings findings) {
+    ChartListeners listeners = ChartListeners.of(brokers);
+    Findings ofLogin = new Findings();
+    listeners.check(brokers, ofLogin);
+    Optional<ChartSasl> sasl =
+        ofLogin.obstacles().isEmpty()
+            ? ChartSasl.read(brokers, listeners, name -> brokers.secret(client, name), ofLogin)
+            : Optional.empty();
+    findings.addAll(ofLogin);
+    Optional<RunningKafka> running =
+        ofLogin.obstacles().isEmpty()
+            ? RunningKafka.read(
+                PortForwardDialer.of(client, brokers.namespace()),
+                brokers,
+                listeners.port(ChartListeners.INTERNAL),
+                sasl.map(ChartSasl::atBrokers).orElseGet(ListenerSecurity.Plaintext::new),
+                findings)
+            : Optional.empty();
+    Optional<String> version = Versions.running(brokers, running.flatMap(RunningKafka::release));
+    if (version.isEmpty() && running.isPresent()) {
+      findings.refuse(
+          brokers.place() + ", image",
+          brokers.container().getImage(),
+          "a tag with Kafka's version, such as 3.9.0-debian-12-r12, since the brokers are newer than this Slipway",
+          "upgrade the release with such an image.tag");
+    }
+    return new KafkaTranslator(
+        client,
+        brokers,
+        controllers,
+        objects,
+        sasl,
+        running,
+        version.or(brokers::versionOfChart).orElse(KafkaSpec.DEFAULT_VERSION),
+        findings);
+  }
+
   /** Returns the version that runs. */
   String version() {
-    return brokers
-        .version()
-        .orElseGet(
-            () -> {
-              findings.refuse(
-                  brokers.place() + ", image",
-                  brokers.container().getImage(),
-                  "a tag with Kafka's version, such as 3.9.0-debian-12-r12",
-                  "upgrade the release with such an image.tag");
-              return KafkaSpec.DEFAULT_VERSION;
-            });
+    return version;
   }
 
   Optional<String> protocol() {

@@ -23,7 +23,13 @@ record NodeChecks(ChartNodes nodes, Findings findings) {
   private static final Set<String> INIT_CONTAINERS =
       Set.of("kafka-init", "prepare-config", "volume-permissions", "auto-discovery");
   private static final Set<String> CONFIG_MAP_VOLUMES =
-      Set.of("scripts", "kafka-configmaps", "kafka-config");
+      Set.of(
+          "scripts",
+          "kafka-configmaps",
+          "kafka-config",
+          "jmx-config",
+          "log4j-config",
+          "log4j2-config");
   private static final Set<String> SECRET_VOLUMES = Set.of("kafka-sasl");
 
   void run() {
@@ -35,7 +41,11 @@ record NodeChecks(ChartNodes nodes, Findings findings) {
   }
 
   private void refuse(String what, Object value, String expectation, String fix) {
-    findings.refuse(nodes.place() + ", " + what, value, expectation, fix);
+    findings.refuse(
+        nodes.place() + ", " + what,
+        value,
+        expectation,
+        fix.equals(COPY) && nodes.isZooKeeper() ? "use withoutZooKeeper()" : fix);
   }
 
   private void rollout() {
@@ -78,12 +88,14 @@ record NodeChecks(ChartNodes nodes, Findings findings) {
     List<String> templates =
         nodes.set().getSpec().getVolumeClaimTemplates().stream()
             .map(template -> template.getMetadata().getName())
+            // That volume has only the text logs of the server.
+            .filter(name -> !name.equals("logs"))
             .toList();
     if (!templates.equals(List.of("data"))) {
       refuse(
           "claim templates",
           templates,
-          "only data, as with persistence.enabled=true and without existingClaim, logPersistence and dataLogDir",
+          "only data, as with persistence.enabled=true and without existingClaim and dataLogDir",
           COPY);
       return;
     }
@@ -128,12 +140,17 @@ record NodeChecks(ChartNodes nodes, Findings findings) {
               .filter(name -> !INIT_CONTAINERS.contains(name))
               .forEach(others::add);
         });
+    if (others.remove(NodeOptions.EXPORTER)) {
+      findings.omit(
+          nodes.name()
+              + ": the JMX exporter and its port are left out; add monitoring(...) after finish(), whose metrics have other names");
+    }
     if (!others.isEmpty()) {
       refuse(
           "further containers",
           others,
           "none",
-          "upgrade the release without sidecars, initContainers, metrics.jmx.enabled and the injection of a mesh; add monitoring(...) and mesh(...) after finish()");
+          "upgrade the release without sidecars, initContainers and the injection of a mesh; add mesh(...) after finish()");
     }
     if (!nodes.container().getEnvFrom().isEmpty()) {
       refuse(
@@ -155,13 +172,14 @@ record NodeChecks(ChartNodes nodes, Findings findings) {
               || (ChartNodes.secrets(volume).size() == 1
                   && SECRET_VOLUMES.contains(volume.getName()))
               // It is refused as a missing claim template.
-              || volume.getName().equals("data");
+              || volume.getName().equals("data")
+              || volume.getName().equals("logs");
       if (!isOfChart) {
         refuse(
             "volume",
             volume.getName(),
             "only those of the chart's defaults",
-            "upgrade the release without extraVolumes, TLS, secretConfig and log4j; afterwards, pod(...) has mounts and log levels");
+            "upgrade the release without extraVolumes, TLS and secretConfig; afterwards, pod(...) has mounts");
       }
     }
   }

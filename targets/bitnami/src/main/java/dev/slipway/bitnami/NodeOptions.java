@@ -1,32 +1,60 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.model.Cpu;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.ResourcesSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.StorageSpec;
-import dev.slipway.core.model.VariableSpec;
+import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.template.PodTemplateReader;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SecurityContext;
-import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Translates the resources, volumes and pods of one kind of node. */
 record NodeOptions(ChartNodes nodes, Findings findings) {
+  /** The name of the container with the chart's JMX exporter. */
+  static final String EXPORTER = "jmx-exporter";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The values that the API server sets, and that new pods have too. */
+  private static final Map<String, String> DEFAULTS =
+      Map.of(
+          "dnsPolicy",
+          "ClusterFirst",
+          "restartPolicy",
+          "Always",
+          "schedulerName",
+          "default-scheduler",
+          "hostIPC",
+          "false",
+          "hostNetwork",
+          "false",
+          "imagePullPolicy",
+          "IfNotPresent",
+          "terminationMessagePath",
+          "/dev/termination-log",
+          "terminationMessagePolicy",
+          "File");
+
   private static final Pattern MAXIMUM =
       Pattern.compile("-Xmx(\\d{1,12})([kmg]?)\\b", Pattern.CASE_INSENSITIVE);
   private static final Pattern PERCENTAGE = Pattern.compile("-XX:MaxRAMPercentage=(\\d{1,3})");
@@ -49,11 +77,93 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
   private static final Pattern OF_IMAGE =
       Pattern.compile("JMX_PORT|KAFKA_JMX_OPTS|KAFKA_LOG4J_OPTS|CLASSPATH");
 
+  /** Sets the options, and lists all other fields of the pod template as omissions. */
   void addTo(NodeSpec.Builder<?> spec) {
-    spec.resources(resources());
-    spec.placement(new PodPlacement(nodes, findings).read());
-    spec.pod(pod());
+    Field template = Field.root(JSON.valueToTree(ofUser()), node -> "");
+    Field pod = template.get("spec");
+    Field container = pod.get("containers").items().get(0);
+    PodTemplateReader reader =
+        new PodTemplateReader(
+            template.get("metadata"),
+            pod,
+            nodes.set().getSpec().getTemplate().getMetadata().getLabels());
+    spec.resources(withHeap(PodTemplateReader.resources(container.get("resources")).build()));
+    spec.placement(reader.placement());
+    spec.pod(pod(reader.options(container), pod, container));
     storage().ifPresent(spec::storage);
+    Stream.of(pod, container)
+        .forEach(owner -> DEFAULTS.forEach((key, value) -> owner.get(key).consume(value)));
+    Stream.of(
+            container.get("name"),
+            container.get("image"),
+            pod.get("serviceAccount"),
+            pod.get("serviceAccountName"))
+        .forEach(Field::skip);
+    omit(pod.unread());
+  }
+
+  /**
+   * Returns the pod template without the labels, annotations, variables and volumes of the chart.
+   */
+  private PodTemplateSpec ofUser() {
+    PodTemplateSpec template = nodes.set().getSpec().getTemplate().edit().build();
+    template.getMetadata().setLabels(ofUser(template.getMetadata().getLabels()));
+    template.getMetadata().setAnnotations(ofUser(template.getMetadata().getAnnotations()));
+    io.fabric8.kubernetes.api.model.PodSpec pod = template.getSpec();
+    Container container = pod.getContainers().get(0);
+    container.getEnv().removeIf(variable -> !isKept(variable));
+    // NodeChecks reports further containers, and the volumes that aren't the chart's.
+    pod.setContainers(List.of(container));
+    container.setVolumeMounts(List.of());
+    pod.getVolumes().removeIf(volume -> !volume.getName().startsWith("log4j"));
+    if (List.of(0L, DEFAULT_GRACE_SECONDS)
+        .contains(Objects.requireNonNullElse(pod.getTerminationGracePeriodSeconds(), 0L))) {
+      pod.setTerminationGracePeriodSeconds(null);
+    }
+    return template;
+  }
+
+  private void omit(List<Field> fields) {
+    Set<String> replaced = new TreeSet<>();
+    for (Field field : fields) {
+      String path = field.path().replaceFirst("^spec\\.(containers\\[0]\\.)?", "");
+      if (path.matches("tolerations(\\[\\d+])?")) {
+        findings.refuse(
+            nodes.place() + ", toleration",
+            "one without a key",
+            "one that placement(...) can express",
+            "list the keys of the taints, and upgrade the release");
+      } else if (path.matches("(affinity|topologySpreadConstraints|tolerations|resources).*")) {
+        findings.omit(nodes.name() + ": " + path + " is left out");
+      } else if (path.equals("volumes")) {
+        findings.omit(
+            nodes.name() + ": the configuration of log4j is left out; pod(...) has log levels");
+      } else {
+        replaced.add(path);
+      }
+    }
+    if (!replaced.isEmpty()) {
+      findings.omit(
+          nodes.name() + ": new pods have Slipway's values of " + String.join(", ", replaced));
+    }
+    if (nodes.set().getSpec().getVolumeClaimTemplates().stream()
+        .anyMatch(template -> template.getMetadata().getName().equals("logs"))) {
+      findings.omit(
+          nodes.name()
+              + ": the claims for text logs stay unused, since new pods log to their standard output");
+    }
+    nodes
+        .settingsInVariables()
+        .forEach(
+            (key, value) -> {
+              if (!value.equals(nodes.setting(key))) {
+                findings.omit(
+                    nodes.name()
+                        + ": the variable for the setting "
+                        + key
+                        + " has no effect, since the chart mounts a file with the settings");
+              }
+            });
   }
 
   /** Returns the part of the layout that all kinds of nodes have. */
@@ -96,8 +206,13 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
                     .map(PodSecurityContext::getRunAsUser));
   }
 
-  private Optional<StorageSpec> storage() {
+  private Stream<PersistentVolumeClaim> dataTemplate() {
     return nodes.set().getSpec().getVolumeClaimTemplates().stream()
+        .filter(template -> template.getMetadata().getName().equals("data"));
+  }
+
+  private Optional<StorageSpec> storage() {
+    return dataTemplate()
         .findFirst()
         .map(
             template -> {
@@ -120,17 +235,9 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
             });
   }
 
-  private ResourcesSpec resources() {
-    ResourceRequirements given =
-        Objects.requireNonNullElseGet(nodes.container().getResources(), ResourceRequirements::new);
-    ResourcesSpec.Builder resources = ResourcesSpec.builder();
-    Optional<DataSize> memory = bytes(given.getLimits(), "memory");
-    memory.ifPresent(resources::memory);
-    bytes(given.getRequests(), "memory")
-        .filter(request -> !memory.equals(Optional.of(request)))
-        .ifPresent(resources::memoryRequest);
-    cpu(given.getRequests()).ifPresent(resources::cpu);
-    cpu(given.getLimits()).ifPresent(resources::cpuLimit);
+  private ResourcesSpec withHeap(ResourcesSpec given) {
+    ResourcesSpec.Builder resources = given.toBuilder();
+    Optional<DataSize> memory = given.memory();
     heap(memory)
         .ifPresent(
             heap -> {
@@ -148,9 +255,6 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
                 resources.heap(heap);
               }
             });
-    Stream.concat(given.getLimits().keySet().stream(), given.getRequests().keySet().stream())
-        .filter(name -> !Set.of("cpu", "memory").contains(name))
-        .forEach(name -> findings.omit(nodes.name() + ": the resource " + name + " is left out"));
     return resources.build();
   }
 
@@ -193,28 +297,16 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
         .map(DataSize::new);
   }
 
-  private static Optional<Cpu> cpu(Map<String, Quantity> amounts) {
-    return Optional.ofNullable(amounts.get("cpu"))
-        .map(amount -> amount.getNumericalAmount().movePointRight(3).intValue())
-        .filter(millis -> millis > 0)
-        .map(Cpu::new);
-  }
-
-  private dev.slipway.core.model.PodSpec pod() {
-    dev.slipway.core.model.PodSpec.Builder pod = dev.slipway.core.model.PodSpec.builder();
-    ObjectMeta metadata = nodes.set().getSpec().getTemplate().getMetadata();
-    ofUser(metadata.getLabels()).forEach(pod::label);
-    ofUser(metadata.getAnnotations()).forEach(pod::annotation);
-    nodes.set().getSpec().getVolumeClaimTemplates().stream()
-        .limit(1)
+  private dev.slipway.core.model.PodSpec pod(
+      dev.slipway.core.model.PodSpec.Builder pod, Field template, Field container) {
+    dataTemplate()
         .forEach(
-            template ->
-                ofUser(template.getMetadata().getAnnotations()).forEach(pod::claimAnnotation));
-    nodes.template().getImagePullSecrets().forEach(secret -> pod.imagePullSecret(secret.getName()));
-    Optional.ofNullable(nodes.template().getPriorityClassName()).ifPresent(pod::priorityClass);
-    Optional.ofNullable(nodes.template().getTerminationGracePeriodSeconds())
-        .filter(seconds -> seconds > 0 && seconds != DEFAULT_GRACE_SECONDS)
-        .ifPresent(seconds -> pod.gracePeriod(Duration.ofSeconds(seconds)));
+            claim -> ofUser(claim.getMetadata().getAnnotations()).forEach(pod::claimAnnotation));
+    Stream.of(template, container)
+        .forEach(
+            owner ->
+                Stream.of("runAsUser", "fsGroup")
+                    .forEach(id -> owner.get("securityContext", id).skip()));
     Optional.ofNullable(nodes.template().getServiceAccountName())
         .filter(account -> !account.equals(nodes.name()) && !account.equals("default"))
         .ifPresent(
@@ -224,7 +316,7 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
                         + ": new pods use a ServiceAccount of Slipway, without the permissions, annotations and pull secrets of "
                         + account));
     ids(pod);
-    variables(pod);
+    jvmOptions(pod);
     return pod.build();
   }
 
@@ -248,35 +340,38 @@ record NodeOptions(ChartNodes nodes, Findings findings) {
     }
   }
 
-  private void variables(dev.slipway.core.model.PodSpec.Builder pod) {
+  private boolean isKept(EnvVar variable) {
+    return !OF_SCRIPTS.matcher(variable.getName()).matches()
+        && !isOfExporter(variable)
+        && !isRefused(variable);
+  }
+
+  private boolean isOfExporter(EnvVar variable) {
+    return variable.getName().contains("JMX_")
+        && nodes.template().getContainers().stream()
+            .anyMatch(container -> container.getName().equals(EXPORTER));
+  }
+
+  private static boolean isRefused(EnvVar variable) {
+    EnvVarSource source = Objects.requireNonNullElseGet(variable.getValueFrom(), EnvVarSource::new);
+    return OF_IMAGE.matcher(variable.getName()).matches()
+        || source.getFieldRef() != null
+        || source.getResourceFieldRef() != null
+        || Objects.requireNonNullElse(variable.getValue(), "").contains("$(")
+        || (variable.getValueFrom() == null && Secrets.isSecret(variable.getName()));
+  }
+
+  /** Sets the options of the JVM, and refuses the variables that new pods can't get. */
+  private void jvmOptions(dev.slipway.core.model.PodSpec.Builder pod) {
     for (EnvVar variable : nodes.container().getEnv()) {
-      String name = variable.getName();
-      EnvVarSource source =
-          Objects.requireNonNullElseGet(variable.getValueFrom(), EnvVarSource::new);
-      String value = Objects.requireNonNullElse(variable.getValue(), "");
-      if (OF_SCRIPTS.matcher(name).matches()) {
-        continue;
-      }
-      if (OF_IMAGE.matcher(name).matches()
-          || source.getFieldRef() != null
-          || source.getResourceFieldRef() != null
-          || value.contains("$(")
-          || (variable.getValueFrom() == null && Secrets.isSecret(name))) {
+      if (!OF_SCRIPTS.matcher(variable.getName()).matches()
+          && !isOfExporter(variable)
+          && isRefused(variable)) {
         findings.refuse(
             nodes.place() + ", variable",
-            name,
+            variable.getName(),
             "a plain text that is no secret, or a key of a Secret or ConfigMap, and nothing for JMX, logging or the class path",
             "upgrade the release without it");
-      } else if (source.getSecretKeyRef() != null) {
-        pod.variable(
-            VariableSpec.fromSecret(
-                name, source.getSecretKeyRef().getName(), source.getSecretKeyRef().getKey()));
-      } else if (source.getConfigMapKeyRef() != null) {
-        pod.variable(
-            VariableSpec.fromConfigMap(
-                name, source.getConfigMapKeyRef().getName(), source.getConfigMapKeyRef().getKey()));
-      } else {
-        pod.environment(name, value);
       }
     }
     String options =

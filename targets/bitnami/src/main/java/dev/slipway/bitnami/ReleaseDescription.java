@@ -1,7 +1,6 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.verify.internal.source.JavaSource;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -45,13 +44,7 @@ public final class ReleaseDescription {
    * @param className the name of the class, such as {@code com.example.Production}
    */
   public String toJava(String className) {
-    return new JavaSource(
-            spec,
-            spec.listeners().stream()
-                .collect(
-                    Collectors.toMap(
-                        ListenerSpec::name, listener -> ExposureSource.of(listener.exposure()))))
-        .of(className);
+    return new JavaSource(spec, ExposureSource::of).of(className);
   }
 
   @Override

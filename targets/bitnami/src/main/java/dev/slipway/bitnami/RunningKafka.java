@@ -1,5 +1,6 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -13,6 +14,7 @@ import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.stream.Dialer;
 import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.existing.KafkaReleases;
 import dev.slipway.verify.internal.existing.Omissions;
 import dev.slipway.verify.internal.existing.Responses;
 import dev.slipway.verify.internal.existing.TopicSpecs;
@@ -27,11 +29,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.FeatureMetadata;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.SupportedVersionRange;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
@@ -40,6 +47,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /**
  * The state of a release as its brokers report it.
  *
+ * @param release the release of the running program, such as {@code 3.9}; empty if it is unknown
  * @param ids the id of each registered broker, by the name of its pod
  * @param settings the settings of each broker, by the name of its pod
  * @param voters the ids of the controllers; none with ZooKeeper
@@ -49,6 +57,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 record RunningKafka(
     String clusterId,
+    Optional<String> release,
     Map<String, Integer> ids,
     Map<String, BrokerSettings> settings,
     List<Integer> voters,
@@ -86,8 +95,7 @@ record RunningKafka(
                       Map.Entry::getValue, broker -> new PodPort(broker.getKey(), port)));
       try (BrokerForwarder forwarder =
           BrokerForwarder.open(ChartListeners.INTERNAL, login, pods, dialer)) {
-        return Optional.of(
-            read(forwarder.door().clientSettings(), ids, brokers.hasRole("broker"), findings));
+        return Optional.of(read(forwarder.door().clientSettings(), ids, brokers, findings));
       }
     } catch (IOException | ExecutionException | NotReadyException e) {
       findings.refuse(
@@ -111,8 +119,9 @@ record RunningKafka(
   }
 
   private static RunningKafka read(
-      Map<String, String> client, Map<String, Integer> ids, boolean usesKraft, Findings findings)
+      Map<String, String> client, Map<String, Integer> ids, ChartNodes brokers, Findings findings)
       throws ExecutionException, InterruptedException {
+    boolean usesKraft = brokers.hasRole("broker");
     Map<String, Object> config = new HashMap<>(client);
     config.put("default.api.timeout.ms", TimeLimit.millis(RESPONSE));
     Admin admin = KafkaClients.making(() -> Admin.create(config));
@@ -128,7 +137,9 @@ record RunningKafka(
       ids.forEach(
           (pod, id) ->
               settings.put(
-                  pod, BrokerSettings.of(Objects.requireNonNull(configs.get(broker(id))))));
+                  pod,
+                  BrokerSettings.of(
+                      Objects.requireNonNull(configs.get(broker(id))), brokers.settings())));
       List<Integer> voters =
           usesKraft
               ? admin.describeMetadataQuorum().quorumInfo().get().voters().stream()
@@ -136,17 +147,9 @@ record RunningKafka(
                   .sorted()
                   .toList()
               : List.of();
-      boolean isDynamic =
-          usesKraft
-              && Optional.ofNullable(
-                      admin
-                          .describeFeatures()
-                          .featureMetadata()
-                          .get()
-                          .finalizedFeatures()
-                          .get("kraft.version"))
-                  .filter(level -> level.maxVersionLevel() > 0)
-                  .isPresent();
+      FeatureMetadata features = admin.describeFeatures().featureMetadata().get();
+      FinalizedVersionRange quorum = features.finalizedFeatures().get("kraft.version");
+      boolean isDynamic = usesKraft && quorum != null && quorum.maxVersionLevel() > 0;
       Responses responses = new Responses(RunningKafka::interrupted);
       Omissions omissions = new Omissions();
       List<TopicSpec> topics =
@@ -155,6 +158,7 @@ record RunningKafka(
       omissions.lines().forEach(findings::omit);
       return new RunningKafka(
           admin.describeCluster().clusterId().get(),
+          release(features, configs.values().iterator().next()),
           ids,
           settings,
           voters,
@@ -164,6 +168,22 @@ record RunningKafka(
     } finally {
       admin.close(Duration.ZERO);
     }
+  }
+
+  /**
+   * Returns the release by the last metadata version that it supports, or by its default protocol.
+   */
+  private static Optional<String> release(FeatureMetadata features, Config settings) {
+    SupportedVersionRange supported = features.supportedFeatures().get("metadata.version");
+    if (supported != null) {
+      return KafkaReleases.ofLevel(supported.maxVersion())
+          .filter(known -> supported.maxVersion() <= KafkaReleases.LAST_LEVEL);
+    }
+    return Stream.ofNullable(settings.get(BrokerProtocol.SETTING))
+        .flatMap(entry -> entry.synonyms().stream())
+        .filter(synonym -> synonym.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG)
+        .map(synonym -> KafkaReleases.ofProtocol(synonym.value()))
+        .findFirst();
   }
 
   private static ConfigResource broker(int id) {

@@ -30,7 +30,7 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, Findings f
   private static final Pattern OF_PLUG_INS =
       Pattern.compile(".*(\\.class(\\.name)?|reporters|config\\.providers|security\\.providers)");
   private static final String AUTHORIZER = "authorizer.class.name";
-  private static final Set<String> OF_AUTHORIZER =
+  static final Set<String> OF_AUTHORIZER =
       Set.of(AUTHORIZER, "super.users", "allow.everyone.if.no.acl.found");
 
   /** The settings whose defaults in Slipway differ from those of Kafka. */
@@ -166,9 +166,15 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, Findings f
                 value,
                 "ZooKeeper without TLS and authentication",
                 "upgrade the release without them, and add secured(...) after finish()");
-          } else if (OF_TLS.matcher(key).matches()
-              || isOfOtherQuorum(key)
-              || (catalog.find(key).isEmpty() && Secrets.isMasked(value))) {
+          } else if (catalog.find(key).isEmpty() && Secrets.isMasked(value)) {
+            findings.omit("the " + at + " is left out, since Kafka doesn't know it");
+          } else if (OF_AUTHORIZER.contains(key) && Secrets.isMasked(value)) {
+            findings.refuse(
+                at,
+                "unknown",
+                "its value in the chart's ConfigMap or variables, since Kafka doesn't return it",
+                "set it by overrideConfiguration or extraConfig, and upgrade the release");
+          } else if (OF_TLS.matcher(key).matches() || isOfOtherQuorum(key)) {
             findings.omit("the " + at + " has no effect, and is left out");
           } else if (Secrets.isMasked(value) || Secrets.isSecret(key)) {
             findings.refuse(

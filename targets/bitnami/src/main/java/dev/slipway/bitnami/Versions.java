@@ -1,7 +1,8 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.KafkaSpec;
-import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Chooses the versions that replace those of Bitnami's images. */
@@ -18,12 +19,24 @@ final class Versions {
     return later(KafkaSpec.isSinceFour(running) ? KAFKA_4 : KafkaSpec.DEFAULT_VERSION, running);
   }
 
-  /** Returns the later of two versions of three numbers. */
-  static String later(String one, String other) {
-    return Arrays.compare(numbers(one), numbers(other)) < 0 ? other : one;
+  /**
+   * Returns the version of running brokers. The tag of the image and the label of the chart count
+   * only if they fit the release that the brokers report.
+   */
+  static Optional<String> running(ChartNodes brokers, Optional<String> release) {
+    if (release.isEmpty()) {
+      return brokers.version();
+    }
+    return Stream.of(brokers.version(), brokers.versionOfChart(), Optional.of(release.get() + ".0"))
+        .flatMap(Optional::stream)
+        .filter(version -> version.startsWith(release.get() + "."))
+        .findFirst();
   }
 
-  private static int[] numbers(String version) {
-    return Stream.of(version.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+  /** Returns the later of two versions of three numbers. */
+  static String later(String one, String other) {
+    return Version.of(one).orElseThrow().compareTo(Version.of(other).orElseThrow()) < 0
+        ? other
+        : one;
   }
 }

@@ -43,7 +43,8 @@ class ListenersTest {
                                 .build())),
             settings);
     ChartListeners listeners = ChartListeners.of(brokers);
-    return listeners.check(brokers, findings)
+    listeners.check(brokers, findings);
+    return findings.obstacles().isEmpty()
         ? ChartSasl.read(
             brokers, listeners, name -> Map.of("client-passwords", passwords), findings)
         : Optional.empty();

@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.LayoutSpec;
+import dev.slipway.core.model.StorageSpec;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodesTest {
   private final Findings findings = new Findings();
@@ -63,6 +69,7 @@ class NodesTest {
                       .setPersistentVolumeClaimRetentionPolicy(
                           new StatefulSetPersistentVolumeClaimRetentionPolicy("Delete", "Retain"));
                   pod.getContainers().add(new ContainerBuilder().withName("jmx-exporter").build());
+                  pod.getContainers().add(new ContainerBuilder().withName("proxy").build());
                   pod.getVolumes()
                       .add(
                           new VolumeBuilder()
@@ -80,7 +87,7 @@ class NodesTest {
         .containsExactly(
             "pods of a former template: [kafka-0]",
             "retention policy of claims: Delete",
-            "further containers: [jmx-exporter]",
+            "further containers: [proxy]",
             "volume: plugins",
             "options of pods: [hostNetwork]");
     assertThat(findings.obstacles()).extracting(Obstacle::fix).doesNotContain("");
@@ -149,6 +156,91 @@ class NodesTest {
 
     assertThat(SampleNodes.obstacles(findings))
         .containsExactly("runAsUser: 0", "variable: JMX_PORT", "JVM options: a path among them");
+  }
+
+  @Test
+  void listsExporterAndLogVolumeAsOmissions() {
+    ChartNodes nodes =
+        SampleNodes.of(
+            set -> {
+              PodSpec pod = set.getSpec().getTemplate().getSpec();
+              container(set).setEnv(List.of(new EnvVar("JMX_PORT", "5555", null)));
+              pod.getContainers().add(new ContainerBuilder().withName("jmx-exporter").build());
+              pod.getVolumes()
+                  .add(
+                      new VolumeBuilder()
+                          .withName("jmx-config")
+                          .withNewConfigMap()
+                          .withName("jmx")
+                          .endConfigMap()
+                          .build());
+              set.getSpec()
+                  .getVolumeClaimTemplates()
+                  .add(
+                      0,
+                      new PersistentVolumeClaimBuilder()
+                          .withNewMetadata()
+                          .withName("logs")
+                          .endMetadata()
+                          .build());
+            });
+    new NodeChecks(nodes, findings).run();
+
+    assertThat(translated(nodes).storage()).isEqualTo(StorageSpec.persistent("8Gi"));
+    assertThat(findings.obstacles()).isEmpty();
+    assertThat(findings.omissions().toString()).contains("JMX exporter", "text logs");
+  }
+
+  /** Adds each field to a pod in turn. The specification, the omissions or the obstacles change. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    nodeSelector: {disk: ssd} | disk=ssd
+    tolerations: [{key: a, operator: Exists, tolerationSeconds: 5}] | tolerations[0].tolerationSeconds
+    tolerations: [{operator: Exists}] | one without a key
+    securityContext: {fsGroup: 7, supplementalGroups: [5]} | securityContext.supplementalGroups
+    initContainers: [{name: volume-permissions}] | initContainers
+    shareProcessNamespace: true | shareProcessNamespace
+    affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: a}]}} | affinity is left out
+    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: search}}}]}} | antiAffinity=NONE
+    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: kafka}}}]}} | antiAffinity=REQUIRED
+    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone, labelSelector: {matchLabels: {app: kafka}}}]}} | affinity is left out
+    topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: kafka}}}] | topologyKey=zone
+    topologySpreadConstraints: [{maxSkew: 2, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway}] | topologySpreadConstraints is left out
+    """)
+  void dropsNoFieldSilently(String field, String result) {
+    KafkaSpec kafka =
+        translated(
+            SampleNodes.of(
+                set -> {
+                  PodSpec pod = new KubernetesSerialization().unmarshal(field, PodSpec.class);
+                  pod.setContainers(List.of(container(set)));
+                  set.getSpec().getTemplate().setSpec(pod);
+                  set.getSpec().getTemplate().getMetadata().setLabels(Map.of("app", "kafka"));
+                }));
+
+    assertThat(List.of(kafka.placement(), findings.omissions(), findings.obstacles()).toString())
+        .contains(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "latest, 4.0, 4.0.0",
+    "latest, 3.9, 3.9.1",
+    "3.8.1-debian-12, 3.8, 3.8.1",
+    "3.8.1, 4.1, 4.1.0"
+  })
+  void trustsReleaseOfRunningBrokers(String tag, String release, String version) {
+    ChartNodes nodes =
+        SampleNodes.of(
+            set -> {
+              container(set).setImage("example/kafka:" + tag);
+              set.getMetadata().setLabels(Map.of("app.kubernetes.io/version", "3.9.1"));
+            });
+
+    assertThat(Versions.running(nodes, Optional.of(release))).contains(version);
   }
 
   @Test

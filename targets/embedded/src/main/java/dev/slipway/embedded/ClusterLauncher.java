@@ -241,6 +241,7 @@ final class ClusterLauncher {
                   files.topics(),
                   !folder.isTemporary(),
                   files.wasUsed(),
+                  files.removedSettings(plan),
                   files.missingReplicas(plan),
                   folder.isTemporary() ? Optional.empty() : keptWithMetadata(plan)));
       if (!folder.isTemporary()) {

@@ -3,6 +3,7 @@ package dev.slipway.embedded;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ConfigFile;
@@ -11,6 +12,7 @@ import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.plan.ServerPlan;
+import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.replica.MissingReplicas;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.embedded.internal.folder.FileTree;
@@ -22,9 +24,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -177,6 +184,22 @@ final class DataFolder {
         .map(left -> MissingReplicas.of(plan, Files.exists(root.resolve(FROM_ONE_BROKER))));
   }
 
+  /** Returns the topic settings of the earlier cluster that a plan leaves out, by topic. */
+  Map<String, Set<String>> removedSettings(ClusterPlan plan) {
+    Map<String, TopicPlan> planned =
+        plan.topics().stream().collect(Collectors.toMap(TopicPlan::name, topic -> topic));
+    Map<String, Set<String>> removed = new TreeMap<>();
+    for (TopicSpec had : before.map(spec -> spec.kafka().topics()).orElse(List.of())) {
+      TopicPlan now = planned.get(had.name());
+      for (String name : had.settings().keySet()) {
+        if (now != null && !now.settings().containsKey(name)) {
+          removed.computeIfAbsent(had.name(), first -> new TreeSet<>()).add(name);
+        }
+      }
+    }
+    return removed;
+  }
+
   /** Checks whether an earlier cluster has used the folder. */
   boolean wasUsed() {
     return before.isPresent();
@@ -255,14 +278,7 @@ final class DataFolder {
         writeWhole(clusterId, ClusterId.random() + "\n");
       }
     }
-    List<TopicsFile.Topic> topics =
-        plan.topics().stream()
-            .map(
-                topic ->
-                    new TopicsFile.Topic(
-                        topic.name(), topic.partitions(), topic.replicas(), topic.settings()))
-            .toList();
-    TopicsFile.write(topics(), topics);
+    TopicsFile.write(topics(), plan.topics());
     SecurityFiles.write(plan, root);
   }
 

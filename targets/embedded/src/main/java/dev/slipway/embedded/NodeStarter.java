@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -137,6 +138,7 @@ final class NodeStarter {
    * @param topicsFile the topics to create, in the format that child JVMs read
    * @param isKept whether the data may have been written by an older Kafka
    * @param hasTopics whether an earlier cluster may have left topics
+   * @param removedSettings the settings to delete, by topic
    * @param missing the replicas that existing topics may lack
    * @param dynamicSetting a setting that the brokers get by a request before topics are created,
    *     since that has precedence over their files
@@ -145,6 +147,7 @@ final class NodeStarter {
       Path topicsFile,
       boolean isKept,
       boolean hasTopics,
+      Map<String, Set<String>> removedSettings,
       Optional<MissingReplicas> missing,
       Optional<PlannedSetting> dynamicSetting) {
     NodeProcess process =
@@ -181,7 +184,20 @@ final class NodeStarter {
               nothing ->
                   process.configureBrokers(bootstrap, dynamicSetting.get(), limit.mostLeft()));
     }
-    if (!plan.topics().isEmpty()) {
+    if (hasTopics && !plan.topics().isEmpty()) {
+      List<String> withReplicas =
+          plan.topics().stream().filter(TopicPlan::replicasAsked).map(TopicPlan::name).toList();
+      settled =
+          settled
+              .thenCompose(nothing -> awaitMetadata(List.of()))
+              .thenCompose(nothing -> process.awaitLeaders(bootstrap, limit.mostLeft()))
+              .thenCompose(
+                  nothing ->
+                      process.deleteTopicSettings(bootstrap, removedSettings, limit.mostLeft()))
+              .thenCompose(
+                  nothing ->
+                      process.ensureTopics(bootstrap, topicsFile, withReplicas, limit.mostLeft()));
+    } else if (!plan.topics().isEmpty()) {
       // The controller places replicas only on brokers that are in its metadata.
       settled =
           settled
@@ -260,9 +276,13 @@ final class NodeStarter {
                         limit.mostLeft())
                     .thenCompose(
                         nothing ->
-                            process.removeMinimums(
+                            process.deleteTopicSettings(
                                 bootstrap,
-                                missing.withOutdatedMinimum(there.withOwnMinimum()),
+                                missing.withOutdatedMinimum(there.withOwnMinimum()).stream()
+                                    .collect(
+                                        Collectors.toMap(
+                                            topic -> topic,
+                                            topic -> Set.of("min.insync.replicas"))),
                                 limit.mostLeft())));
   }
 

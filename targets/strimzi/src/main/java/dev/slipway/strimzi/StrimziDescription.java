@@ -1,6 +1,7 @@
 package dev.slipway.strimzi;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.strimzi.internal.reading.ResourceReader;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -9,9 +10,9 @@ public final class StrimziDescription {
   private final ClusterSpec spec;
   private final List<String> omissions;
 
-  StrimziDescription(ClusterSpec spec, List<String> omissions) {
-    this.spec = spec;
-    this.omissions = List.copyOf(omissions);
+  StrimziDescription(ResourceReader.Result read) {
+    this.spec = read.spec();
+    this.omissions = read.omissions();
   }
 
   /** Returns the specification. {@code Twin.of(...)} reduces it for a test. */

@@ -6,6 +6,12 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.spi.ProviderSource;
+import dev.slipway.strimzi.internal.deploying.Namespaces;
+import dev.slipway.strimzi.internal.reading.ResourceReader;
+import dev.slipway.strimzi.internal.reading.YamlDocuments;
+import dev.slipway.strimzi.internal.reading.YamlFiles;
+import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.UncheckedIOException;
@@ -13,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Converts between specifications and Strimzi's resources as files. No Kubernetes cluster is
@@ -30,13 +37,13 @@ public final class StrimziResources {
    */
   @CheckReturnValue
   public static Manifests manifests(ClusterSpec spec, StrimziApi api) {
-    ClusterPlan plan = StrimziPlanner.plan(spec, api, Optional.empty(), Optional.empty());
+    ClusterPlan plan = StrimziPlanner.plan(spec, api.version(), Optional.empty(), Optional.empty());
     ProviderSource providers = ProviderSource.of(StrimziResources.class.getClassLoader());
     List<HasMetadata> objects = new ArrayList<>();
     if (!spec.namespaces().existing()) {
       objects.add(Namespaces.render(spec));
     }
-    new ResourceRenderer(spec, plan, api)
+    new ResourceRenderer(spec, plan, api.version())
         .render(providers)
         .forEach(
             resource ->
@@ -55,15 +62,40 @@ public final class StrimziResources {
 
   /**
    * Reads the only cluster in a YAML file, or in the YAML files in and below a folder. Files may
-   * have several documents and lists. Objects that aren't Strimzi's are skipped.
+   * have several documents and lists. Other files, and objects that aren't Strimzi's, are skipped.
+   * For topics and users without a {@code Kafka} resource, a default cluster is assumed.
    *
    * @throws IllegalArgumentException with file and line, if a file isn't YAML or the resources
-   *     describe no single cluster
+   *     describe no single cluster; with the command, if Kustomize or Helm has to render them
    * @throws UncheckedIOException if a file can't be read
    */
   @CheckReturnValue
   public static StrimziDescription read(Path fileOrFolder) {
-    return ResourceReader.read(YamlFiles.read(fileOrFolder), Optional.empty());
+    return read(List.of(fileOrFolder));
+  }
+
+  /** Reads the only cluster in several files and folders, like {@link #read(Path)}. */
+  @CheckReturnValue
+  public static StrimziDescription read(List<Path> paths) {
+    return read(paths, Optional.empty());
+  }
+
+  /**
+   * Reads one of several clusters in several files and folders, like {@link #read(Path)}.
+   *
+   * @param cluster the name of its {@code Kafka} resource
+   */
+  @CheckReturnValue
+  public static StrimziDescription read(List<Path> paths, String cluster) {
+    return read(paths, Optional.of(cluster));
+  }
+
+  private static StrimziDescription read(List<Path> paths, Optional<String> cluster) {
+    return new StrimziDescription(
+        ResourceReader.read(
+            YamlFiles.read(paths),
+            cluster,
+            paths.stream().map(Path::toString).collect(Collectors.joining(", "))));
   }
 
   /**
@@ -73,7 +105,7 @@ public final class StrimziResources {
    */
   @CheckReturnValue
   public static StrimziDescription read(Path fileOrFolder, String cluster) {
-    return ResourceReader.read(YamlFiles.read(fileOrFolder), Optional.of(cluster));
+    return read(List.of(fileOrFolder), cluster);
   }
 
   /**
@@ -84,6 +116,7 @@ public final class StrimziResources {
    */
   @CheckReturnValue
   public static StrimziDescription parse(String yaml) {
-    return ResourceReader.read(YamlDocuments.parse("", yaml), Optional.empty());
+    return new StrimziDescription(
+        ResourceReader.read(YamlDocuments.parse("", yaml, Optional.empty()), Optional.empty(), ""));
   }
 }

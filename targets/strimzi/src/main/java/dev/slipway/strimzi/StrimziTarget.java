@@ -16,6 +16,15 @@ import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.manifest.Manifests;
+import dev.slipway.strimzi.internal.deploying.Deployer;
+import dev.slipway.strimzi.internal.deploying.ExternalAddresses;
+import dev.slipway.strimzi.internal.deploying.ResourceClient;
+import dev.slipway.strimzi.internal.deploying.StoredSpec;
+import dev.slipway.strimzi.internal.reading.ResourceReader;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Optional;
@@ -82,7 +91,8 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
    * topics and users. Before brokers are removed, their partitions are moved to the others. A topic
    * that is no longer specified stays in Kafka. After an interruption, a second call continues.
    *
-   * <p>With {@link KafkaSpec#DEFAULT_VERSION}, the operator chooses the version of Kafka.
+   * <p>With {@link KafkaSpec#DEFAULT_VERSION}, the operator chooses the version of Kafka, unless
+   * the specification {@linkplain KafkaSpec#pinVersion() pins} it.
    *
    * @throws InvalidPlanException if Strimzi can't run the specification, or would ignore a part of
    *     it; nothing was changed
@@ -123,7 +133,9 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
   @CheckReturnValue
   public Manifests manifests(ClusterSpec spec) {
     return StrimziResources.manifests(
-        spec, ResourceClient.of(TargetContext.of(options).client(), Names.of(spec)).api());
+        spec,
+        StrimziApi.valueOf(
+            ResourceClient.of(TargetContext.of(options).client(), Names.of(spec)).api().name()));
   }
 
   /**
@@ -178,7 +190,8 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
         Stream.of(Kind.POOL, Kind.TOPIC, Kind.USER)
             .flatMap(kind -> client.list(kind).stream())
             .filter(resource -> resource.belongsTo(name));
-    return ResourceReader.read(Stream.concat(Stream.of(kafka), others), name);
+    return new StrimziDescription(
+        ResourceReader.read(Stream.concat(Stream.of(kafka), others), name));
   }
 
   private static ApplyException missing(Names names, String expectation) {

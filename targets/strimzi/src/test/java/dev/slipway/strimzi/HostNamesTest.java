@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
+import dev.slipway.strimzi.internal.resource.ApiVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.util.List;
@@ -66,7 +68,7 @@ class HostNamesTest {
   void mapsNamesOfLoadBalancers() throws IOException {
     ListenerPlan planned =
         StrimziPlanner.plan(
-                Specs.withHostNames(), StrimziApi.V1, Optional.empty(), Optional.empty())
+                Specs.withHostNames(), ApiVersion.V1, Optional.empty(), Optional.empty())
             .listener("lb");
 
     assertJson(

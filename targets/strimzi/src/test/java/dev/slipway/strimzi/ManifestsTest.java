@@ -12,6 +12,9 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
+import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.Names;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +73,7 @@ class ManifestsTest {
   @Test
   void plansNamesOfOperator() {
     ClusterPlan plan =
-        StrimziPlanner.plan(Specs.withKraft(), StrimziApi.V1, Optional.empty(), Optional.empty());
+        StrimziPlanner.plan(Specs.withKraft(), ApiVersion.V1, Optional.empty(), Optional.empty());
 
     assertThat(plan.broker(101).name()).isEqualTo("orders-orders-broker-101");
     assertThat(plan.describe())
@@ -90,7 +93,7 @@ class ManifestsTest {
         .doesNotContain("version:", "192.0.2.1")
         .contains("share.coordinator.state.topic.min.isr");
     assertThat(
-            StrimziPlanner.plan(spec, StrimziApi.V1, Optional.of("4.2.0"), Optional.empty())
+            StrimziPlanner.plan(spec, ApiVersion.V1, Optional.of("4.2.0"), Optional.empty())
                 .spec()
                 .kafka()
                 .version())

@@ -17,6 +17,10 @@ import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
+import dev.slipway.strimzi.internal.deploying.ResourceClient;
+import dev.slipway.strimzi.internal.deploying.StatusReader;
+import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.testing.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
@@ -61,7 +65,7 @@ class OperatorTest {
   private final KubernetesClient client = TestCluster.clientBuilder().build();
   private final StrimziTarget target = StrimziTarget.of(client).progress(System.out::println);
   private final boolean usesZooKeeper =
-      ResourceClient.of(client, new Names(NAME, NAME)).api() == StrimziApi.V1BETA2;
+      ResourceClient.of(client, new Names(NAME, NAME)).api() == ApiVersion.V1BETA2;
   private final String namespace = "strimzi-test-" + Long.toString(System.currentTimeMillis(), 36);
 
   private StrimziDeployment first;

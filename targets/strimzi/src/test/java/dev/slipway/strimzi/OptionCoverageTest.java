@@ -22,6 +22,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MountSpec;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.PrometheusSpec;
 import dev.slipway.core.model.QuotaSpec;
@@ -36,17 +37,24 @@ import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;
 import dev.slipway.exposure.PortForward;
 import dev.slipway.exposure.TlsPassthrough;
+import dev.slipway.verify.internal.source.JavaSource;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Finds options of the specification that the target neither maps nor refuses. An option counts if
@@ -64,6 +72,7 @@ class OptionCoverageTest {
           QuotaSpec.class,
           PortSpec.class,
           SaslSpec.class,
+          OriginSpec.class,
           ExistingZooKeeper.class);
 
   /** The types that JSON has as a single value. */
@@ -71,7 +80,7 @@ class OptionCoverageTest {
 
   /** The options that apply to a deployment, and not to resources. */
   private static final Set<String> OF_DEPLOYMENTS =
-      Set.of("SecuritySpec.deleteOtherUsers", "PortForward.from");
+      Set.of("SecuritySpec.deleteOtherUsers", "PortForward.from", "ClusterSpec.origin");
 
   /** Options that only Strimzi 1.x has, which {@link HostNamesTest} shows. */
   private static final Set<String> OF_LATER_VERSIONS = Set.of("TlsPassthrough.sectionName");
@@ -117,6 +126,7 @@ class OptionCoverageTest {
                                         .mount(MountSpec.claim("jars", "/mnt/jars").asPlugins())))
                 .build(),
             plain.toBuilder()
+                .kafka(kafka -> kafka.pinVersion(true))
                 .monitoring(monitoring -> monitoring.nodes(false).consumerLag())
                 .build(),
             cluster()
@@ -154,6 +164,41 @@ class OptionCoverageTest {
     assertThat(all)
         .as("options without effect: map or refuse them, and add them to Specs")
         .isEmpty();
+  }
+
+  @Test
+  void printsEveryOptionAsJava(@TempDir Path folder) throws Exception {
+    for (ClusterSpec example : List.of(Specs.withKraft(), Specs.withZooKeeper(), Specs.refused())) {
+      // The callers of the printer write exposures, and none of them reads a mesh.
+      ObjectNode document = (ObjectNode) new ObjectMapper().readTree(JSON.write(example));
+      document.withObjectProperty("spec").remove("mesh");
+      document
+          .findParents("exposure")
+          .forEach(
+              owner -> ((ObjectNode) owner).putObject("exposure").put("kind", PortForward.KIND));
+      ClusterSpec spec = JSON.read(document.toString());
+      Path file =
+          Files.writeString(
+              folder.resolve("Printed.java"),
+              new JavaSource(spec, exposure -> "portForward()").of("Printed"));
+
+      assertThat(
+              ToolProvider.getSystemJavaCompiler()
+                  .run(
+                      null,
+                      null,
+                      null,
+                      "-proc:none",
+                      "-cp",
+                      System.getProperty("java.class.path"),
+                      file.toString()))
+          .as(Files.readString(file))
+          .isZero();
+      try (URLClassLoader loader =
+          new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+        assertThat(loader.loadClass("Printed").getMethod("spec").invoke(null)).isEqualTo(spec);
+      }
+    }
   }
 
   /** Removes each option of a value in turn, and records those that make a difference. */

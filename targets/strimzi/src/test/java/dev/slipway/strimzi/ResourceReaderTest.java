@@ -3,13 +3,17 @@ package dev.slipway.strimzi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.AclSpec;
+import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.Severity;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.verify.existing.Twin;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ResourceReaderTest {
@@ -136,7 +141,7 @@ class ResourceReaderTest {
     assertThat(read.omissions())
         .containsExactly(
             "Kafka shop, spec.kafka.config.broker.rack (line 25): the operator ignores this setting",
-            "Kafka shop, spec.cruiseControl (line 28): the specification can't express it");
+            "Kafka shop, spec.cruiseControl (line 28): it is not in the specification");
     assertThat(spec.kafka().rackLabel()).isPresent();
   }
 
@@ -178,7 +183,8 @@ class ResourceReaderTest {
         .isEqualTo(expected);
     Files.writeString(file, KAFKA + "---\n" + POOL);
     Files.writeString(Files.createDirectory(folder.resolve("topics")).resolve("all.YML"), ENTITIES);
-    Files.writeString(folder.resolve("kustomization.yaml"), "resources:\n- kafka.yaml\n");
+    Files.writeString(
+        folder.resolve("kustomization.yaml"), "resources:\n- kafka.yaml\n- topics/all.YML\n");
     Files.writeString(folder.resolve("README.md"), "{{");
     assertThat(StrimziResources.read(folder).spec()).isEqualTo(expected);
   }
@@ -210,7 +216,10 @@ class ResourceReaderTest {
         Arguments.of("kind: KafkaTopic\n", "", "line 32: a document without kind"),
         Arguments.of("v1\nkind: Kafka\n", "v1beta1\nkind: Kafka\n", "apiVersion (line 12)"),
         Arguments.of(
-            "kind: Kafka\n", "kind: KafkaConnect\n", "Kafka resources: [] (expected: one"));
+            "topicName: Audit_Log",
+            "topicName: Audit Log",
+            "spec.topicName (line 37): 'Audit Log'"),
+        Arguments.of("replicas: 3\n", "replicas: ${NODES}\n", "such as with envsubst"));
   }
 
   @ParameterizedTest
@@ -254,6 +263,198 @@ class ResourceReaderTest {
     assertThat(read.omissions())
         .contains(
             "KafkaTopic audit-log (line 32): the operator ignores it, since it lacks the label strimzi.io/cluster");
+  }
+
+  @Test
+  void readsFolderBesideOtherFilesAndCopies(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("all.yaml"), ALL + "---\nreplicas: 1\nreplicas: 2\n");
+    Files.writeString(
+        folder.resolve("values.yaml"), "image: {{ x }}\n# für", StandardCharsets.ISO_8859_1);
+    Files.writeString(
+        folder.resolve("other.yaml"), "apiVersion: platform.example.com/v1\nkind: Kafka\n");
+    Files.writeString(Files.createDirectory(folder.resolve("target")).resolve("all.yaml"), ALL);
+
+    assertThat(StrimziResources.read(folder).spec()).isEqualTo(StrimziResources.parse(ALL).spec());
+  }
+
+  @Test
+  void readsOneVariantFromSeveralPaths(@TempDir Path folder) throws IOException {
+    Path test =
+        Files.writeString(
+            folder.resolve("test.yaml"), POOL + "---\n" + KAFKA.replace("4.2.0", "4.1.0"));
+    Path production = Files.writeString(folder.resolve("production.yaml"), POOL + "---\n" + KAFKA);
+    Path entities = Files.writeString(folder.resolve("entities.yaml"), ENTITIES);
+
+    assertThatThrownBy(() -> StrimziResources.read(folder, "shop"))
+        .hasMessageContainingAll(test.toString(), production.toString(), "pass a list");
+    assertThat(StrimziResources.read(List.of(production, entities)).spec())
+        .isEqualTo(StrimziResources.parse(ALL).spec());
+  }
+
+  @Test
+  void refusesWhatToolHasToRender(@TempDir Path folder) throws IOException {
+    Path base = Files.createDirectory(folder.resolve("base"));
+    Path overlay = Files.createDirectory(folder.resolve("overlay"));
+    Files.writeString(base.resolve("all.yaml"), ALL);
+    Files.writeString(base.resolve("unused.yaml"), ENTITIES.replace("Audit_Log", "unused"));
+    Files.writeString(base.resolve("kustomization.yaml"), "resources: [all.yaml]");
+    Files.writeString(
+        overlay.resolve("kustomization.yaml"), "resources: [../base]\nnamespace: staging");
+    assertThat(StrimziResources.read(overlay).spec().namespaces().kafka()).isEqualTo("staging");
+    assertThat(StrimziResources.read(base).toString())
+        .contains("1 topics", "unused.yaml): no kustomization lists it");
+
+    Files.writeString(
+        overlay.resolve("kustomization.yaml"), "resources: [../base]\ncommonLabels: {a: b}");
+    assertThatThrownBy(() -> StrimziResources.read(folder))
+        .hasMessageEndingWith("kubectl kustomize " + overlay);
+
+    Path chart = Files.createDirectories(folder.resolve("chart/templates")).resolveSibling("");
+    Files.writeString(chart.resolve("Chart.yaml"), "name: shop");
+    Files.writeString(
+        chart.resolve("templates/all.yaml"), ALL.replace("4.2.0", "'{{ .Values.version }}'"));
+    assertThatThrownBy(() -> StrimziResources.read(chart))
+        .hasMessageContaining("all.yaml, line 18")
+        .hasMessageEndingWith("helm template " + chart);
+  }
+
+  @Test
+  void assumesClusterForTopicsAndUsers() {
+    ClusterSpec spec = StrimziResources.parse(ENTITIES).spec();
+    ClusterSpec whole = StrimziResources.parse(ALL).spec();
+
+    assertThat(spec.name()).isEqualTo("shop");
+    assertThat(spec.kafka().topics()).isEqualTo(whole.kafka().topics());
+    assertThat(spec.security()).isEqualTo(whole.security());
+    assertThat(Twin.of(spec).spec().origin().orElseThrow().omissions())
+        .singleElement()
+        .asString()
+        .contains("is assumed");
+    assertThatThrownBy(() -> StrimziResources.parse(""))
+        .hasMessageContaining("Kafka resources: []");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "6.048e+08; 604800000",
+        "5_242_880; 5242880",
+        "0x10; 16",
+        "010; 8",
+        "0.50; 0.5",
+        "no; false",
+        "On; true",
+        "\"no\"; no",
+        "[compact, delete]; compact,delete",
+        "1.2.3; 1.2.3"
+      })
+  void readsValuesAsKubectlDoes(String written, String value) {
+    assertThat(
+            StrimziResources.parse(ALL.replace("cleanup.policy: compact", "key: " + written))
+                .spec()
+                .kafka()
+                .topics()
+                .get(0)
+                .settings())
+        .isEqualTo(Map.of("key", value));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "name: orders-,; name: orders-*,; acls[0]",
+        "type: deny; host: 10.0.0.0/8; acls[1]",
+        "Audit_Log; __consumer_offsets; KafkaTopic audit-log",
+        "20Gi; \"${DISK}\"; storage.size"
+      })
+  void listsWhatWouldKeepTwinFromStarting(String right, String other, String omission) {
+    StrimziDescription read = StrimziResources.parse(ALL.replace(right, other));
+
+    assertThat(read.omissions()).anyMatch(line -> line.contains(omission));
+    assertThat(
+            Planner.problems(
+                Twin.of(read.spec()).spec(), KubernetesFacts.builder().clusterId("any").build()))
+        .noneMatch(problem -> problem.severity() == Severity.ERROR);
+  }
+
+  @Test
+  void keepsOnlyAntiAffinityBetweenOwnPods() {
+    String rule =
+        "  template: {pod: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {strimzi.io/name: %s}}}]}}}}\n";
+    StrimziDescription own =
+        StrimziResources.parse(POOL + rule.formatted("shop-kafka") + "---\n" + KAFKA);
+    StrimziDescription other =
+        StrimziResources.parse(POOL + rule.formatted("shop-connect") + "---\n" + KAFKA);
+
+    assertThat(own.spec().kafka().placement().antiAffinity()).isEqualTo(AntiAffinity.REQUIRED);
+    assertThat(other.spec().kafka().placement().antiAffinity()).isEqualTo(AntiAffinity.NONE);
+    assertThat(other.omissions())
+        .anyMatch(line -> line.startsWith("KafkaNodePool all, spec.template"));
+  }
+
+  @Test
+  void pinsDefaultVersionOnlyIfAsked() {
+    ClusterSpec plain =
+        ClusterSpec.builder()
+            .zookeeper(servers -> servers.servers(1))
+            .kafka(kafka -> kafka.brokers(1))
+            .build();
+    String pinned =
+        StrimziResources.manifests(
+                plain.toBuilder().kafka(kafka -> kafka.pinVersion(true)).build(),
+                StrimziApi.V1BETA2)
+            .toYaml();
+
+    assertThat(StrimziResources.manifests(plain, StrimziApi.V1BETA2).toYaml())
+        .doesNotContain("3.9.2");
+    assertThat(pinned).contains("3.9.2");
+    assertThat(StrimziResources.parse(pinned).spec().kafka().pinVersion()).isTrue();
+  }
+
+  /** Changes each value below a {@code spec} in turn. Its reading must differ or be refused. */
+  @Test
+  void dropsNoValueSilently() {
+    List<String> silent = new ArrayList<>();
+    for (String yaml :
+        List.of(
+            StrimziResources.manifests(Specs.withKraft(), StrimziApi.V1).toYaml(),
+            StrimziResources.manifests(Specs.withZooKeeper(), StrimziApi.V1BETA2).toYaml())) {
+      List<String> lines =
+          yaml.replaceAll("(?s)---[^-]*\"ConfigMap\".*?(?=\n---)", "").lines().toList();
+      StrimziDescription before = StrimziResources.parse(String.join("\n", lines));
+      boolean isInSpec = false;
+      for (int at = 0; at < lines.size(); at++) {
+        String line = lines.get(at);
+        isInSpec = line.startsWith(" ") ? isInSpec : line.equals("spec:");
+        List<String> edited = new ArrayList<>(lines);
+        edited.set(
+            at,
+            line.replaceFirst("(?<=\\d)$", "7")
+                .replaceFirst("\"$", "7\"")
+                .replaceFirst(": true$", ": FALSE")
+                .replaceFirst(": false$", ": true"));
+        try {
+          StrimziDescription after = StrimziResources.parse(String.join("\n", edited));
+          if (isInSpec
+              && !edited.equals(lines)
+              && after.spec().equals(before.spec())
+              && after.omissions().isEmpty()) {
+            silent.add(line.strip());
+          }
+        } catch (IllegalArgumentException refused) {
+          assertThat(refused).hasMessageFindingMatch("line \\d+");
+        }
+      }
+    }
+    // These have no effect on the nodes: Slipway's own annotations, the number of the only volume,
+    // the weight of
+    // the only rule, and the pull secrets of the operator's helpers.
+    assertThat(silent)
+        .allMatch(
+            line ->
+                line.matches("slipway\\.dev/.*|id: 0|weight: 100|- name: \"registry\"|\\\\ 100\""));
   }
 
   @Test

@@ -37,7 +37,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Specifications that use every option. */
-final class Specs {
+public final class Specs {
   private Specs() {}
 
   private static <B extends NodeSpec.Builder<B>> B options(B nodes) {
@@ -76,7 +76,7 @@ final class Specs {
   }
 
   /** Returns a secured cluster in KRaft mode with all options that Strimzi has. */
-  static ClusterSpec withKraft() {
+  public static ClusterSpec withKraft() {
     return cluster("orders")
         .kraft(kraft -> options(kraft.controllers(3)).firstId(50))
         .kafka(
@@ -167,7 +167,7 @@ final class Specs {
   }
 
   /** Returns a cluster with ZooKeeper and the other exposures. */
-  static ClusterSpec withZooKeeper() {
+  public static ClusterSpec withZooKeeper() {
     return cluster("legacy")
         .zookeeper(
             zookeeper ->
@@ -185,7 +185,7 @@ final class Specs {
   }
 
   /** Returns a cluster with the options that Strimzi lacks, as far as they can be combined. */
-  static ClusterSpec refused() {
+  public static ClusterSpec refused() {
     return cluster("orders")
         .zookeeper(
             zookeeper ->
@@ -262,7 +262,7 @@ final class Specs {
   }
 
   /** Returns a cluster with host names and NetworkPolicies that every version of Strimzi has. */
-  static ClusterSpec withHostNames() {
+  public static ClusterSpec withHostNames() {
     return cluster("orders")
         .kraft()
         .kafka(kafka -> kafka.brokers(1).firstId(7))
@@ -296,7 +296,7 @@ final class Specs {
   }
 
   /** Returns a cluster behind a Gateway. */
-  static ClusterSpec withGateway() {
+  public static ClusterSpec withGateway() {
     return cluster("orders")
         .kraft()
         .kafka(1)

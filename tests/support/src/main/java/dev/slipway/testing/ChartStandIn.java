@@ -76,6 +76,9 @@ public final class ChartStandIn {
   private String interBrokerMechanism = "PLAIN";
   private External external = External.NONE;
   private boolean isSubchart;
+  private boolean hasPlaintextClients;
+  private final Map<String, String> furtherSettings = new TreeMap<>();
+  private final Map<String, String> furtherVariables = new TreeMap<>();
   private final Map<String, String> externalAddresses = new TreeMap<>();
 
   /**
@@ -123,6 +126,22 @@ public final class ChartStandIn {
     return this;
   }
 
+  /** Keeps SASL only between the nodes. */
+  public ChartStandIn plaintextClients() {
+    hasPlaintextClients = true;
+    return this;
+  }
+
+  public ChartStandIn setting(String key, String value) {
+    furtherSettings.put(key, value);
+    return this;
+  }
+
+  public ChartStandIn variable(String name, String value) {
+    furtherVariables.put(name, value);
+    return this;
+  }
+
   public ChartStandIn betweenBrokers(String mechanism) {
     interBrokerMechanism = mechanism;
     return this;
@@ -142,8 +161,9 @@ public final class ChartStandIn {
     return namespace;
   }
 
+  /** Checks whether clients authenticate. */
   public boolean hasSasl() {
-    return hasSasl;
+    return hasSasl && !hasPlaintextClients;
   }
 
   public boolean usesZooKeeper() {
@@ -531,7 +551,13 @@ public final class ChartStandIn {
                 "listener.security.protocol.map",
                 Stream.of("CLIENT", "INTERNAL", "EXTERNAL", "CONTROLLER")
                     .limit(servers > 0 ? 3 : 4)
-                    .map(name -> name + ":" + protocol)
+                    .map(
+                        name ->
+                            name
+                                + ":"
+                                + (hasPlaintextClients && name.matches("CLIENT|EXTERNAL")
+                                    ? "PLAINTEXT"
+                                    : protocol))
                     .collect(Collectors.joining(","))));
     if (isOld()) {
       settings.putAll(
@@ -565,6 +591,7 @@ public final class ChartStandIn {
     if (hasSasl) {
       addSasl(settings);
     }
+    settings.putAll(furtherSettings);
     return settings;
   }
 
@@ -680,6 +707,8 @@ public final class ChartStandIn {
     if (hasSasl) {
       addPasswords(container, variables, volumes);
     }
+    variables.putAll(furtherVariables);
+    variables.keySet().removeIf(name -> hasPlaintextClients && name.startsWith("KAFKA_CLIENT_"));
     variables.forEach(
         (name, value) -> container.addNewEnv().withName(name).withValue(value).endEnv());
     apply(statefulSet(nodes.name, selector, nodes.count, container, "kafka", volumes));
@@ -704,6 +733,9 @@ public final class ChartStandIn {
             "controller-password")
         .forEach(
             (name, key) -> {
+              if (hasPlaintextClients && name.startsWith("KAFKA_CLIENT_")) {
+                return;
+              }
               if (chart >= 32) {
                 variables.put(name + "_FILE", "/secrets/" + key);
               } else {

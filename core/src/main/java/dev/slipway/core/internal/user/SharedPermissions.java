@@ -1,30 +1,77 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The ACLs of all users together, and the quotas of any clients. */
 public final class SharedPermissions {
   /** The name that stands for every user in an ACL. */
   public static final String EVERY_USER = "*";
 
+  /** The setting with which resources without ACLs are open to every user. */
+  public static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
+
   private SharedPermissions() {}
+
+  /** Checks whether resources without ACLs are open to every user. */
+  public static boolean isOpen(ClusterSpec spec) {
+    return Boolean.parseBoolean(spec.kafka().settings().getOrDefault(ALLOW_EVERYONE, "").strip());
+  }
 
   /** Returns the ACLs of every user. */
   public static List<AclPlan> acls(SecuritySpec security) {
     UserSpec.Builder user = UserSpec.builder().name(EVERY_USER);
     security.acls().forEach(user::acl);
     return AclPlan.of(SecuritySpec.builder().user(user.build()).build());
+  }
+
+  /**
+   * Returns a group that a user may join from this machine. If a permission has a prefix or is for
+   * all groups, the group ends with the suffix.
+   */
+  public static Optional<String> group(SecuritySpec security, String user, String suffix) {
+    List<AclPlan> ofGroups =
+        Stream.concat(
+                AclPlan.of(security).stream().filter(acl -> acl.user().equals(user)),
+                acls(security).stream())
+            .filter(
+                acl ->
+                    acl.resource().equals("GROUP")
+                        && Set.of("READ", "ALL").contains(acl.operation()))
+            .sorted(
+                Comparator.comparing(
+                        (AclPlan acl) -> !Set.of("*", "127.0.0.1").contains(acl.host()))
+                    .thenComparing(acl -> !acl.isPrefix() && !acl.name().equals("*")))
+            .toList();
+    return ofGroups.stream()
+        .filter(acl -> !acl.isDenied())
+        .map(
+            acl ->
+                acl.isPrefix() ? acl.name() + suffix : acl.name().equals("*") ? suffix : acl.name())
+        .filter(group -> ofGroups.stream().noneMatch(acl -> denies(acl, group)))
+        .findFirst();
+  }
+
+  private static boolean denies(AclPlan acl, String group) {
+    return acl.isDenied()
+        && Set.of("*", "127.0.0.1").contains(acl.host())
+        && (acl.isPrefix()
+            ? group.startsWith(acl.name())
+            : acl.name().equals("*") || acl.name().equals(group));
   }
 
   /** Returns all quotas, also those of users. */

@@ -1,7 +1,12 @@
 /** The permissions and quotas that belong to no single user. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.verify.*", "dev.slipway.embedded.*", "dev.slipway.kubernetes.*"})
+    consumers = {
+      "dev.slipway.embedded.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.verify.*"
+    })
 @NullMarked
 package dev.slipway.core.internal.user;
 

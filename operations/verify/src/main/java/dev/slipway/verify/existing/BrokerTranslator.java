@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.KafkaSpec;
@@ -9,6 +10,7 @@ import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.verify.existing.ClusterDescription.Broker;
+import dev.slipway.verify.internal.existing.KafkaReleases;
 import dev.slipway.verify.internal.existing.Omissions;
 import java.util.List;
 import java.util.Map;
@@ -34,32 +36,24 @@ final class BrokerTranslator {
   private static final Set<String> OF_AUTHORIZER =
       Set.of("super.users", "allow.everyone.if.no.acl.found");
 
-  /** The first {@code metadata.version} of each release. */
-  private static final List<Map.Entry<Integer, String>> RELEASES =
-      List.of(
-          Map.entry(30, "4.3"),
-          Map.entry(28, "4.2"),
-          Map.entry(26, "4.1"),
-          Map.entry(22, "4.0"),
-          Map.entry(21, "3.9"),
-          Map.entry(20, "3.8"),
-          Map.entry(15, "3.7"),
-          Map.entry(12, "3.6"),
-          Map.entry(9, "3.5"),
-          Map.entry(8, "3.4"),
-          Map.entry(1, "3.3"));
-
   private final List<Broker> brokers;
   private final Map<Integer, Config> configs;
   private final Map<String, Integer> features;
   private final Omissions omissions;
+  private final boolean isOpen;
 
-  /** Creates a translator with the settings of those brokers that have responded, by id. */
+  /**
+   * Creates a translator with the settings of those brokers that have responded, by id.
+   *
+   * @param isOpen whether resources without ACLs are known to be open to every user
+   */
   BrokerTranslator(
       List<Broker> brokers,
       Map<Integer, Config> configs,
       Map<String, Integer> features,
+      boolean isOpen,
       Omissions omissions) {
+    this.isOpen = isOpen;
     this.brokers = brokers;
     this.configs = configs;
     this.features = features;
@@ -100,7 +94,7 @@ final class BrokerTranslator {
     Optional<Integer> controllers =
         value("controller.quorum.voters").map(list -> list.split(",", -1).length).or(voters);
     if (controllers.isEmpty()) {
-      omissions.add("the quorum is unknown, so one controller is assumed");
+      omissions.note("the quorum is unknown, so one controller is assumed");
     }
     boolean areCombined =
         configs.values().stream()
@@ -116,16 +110,17 @@ final class BrokerTranslator {
         .ifPresentOrElse(
             release -> {
               kafka.version(release + ".0");
-              omissions.add(
+              omissions.note(
                   "the version is that of the metadata, since Kafka doesn't return its own",
                   release);
             },
-            () -> omissions.add("the version is unknown, so the default is assumed"));
+            () -> omissions.note("the version is unknown, so the default is assumed"));
     int first = brokers.get(0).id();
     if (brokers.get(brokers.size() - 1).id() - first >= brokers.size()) {
       brokers.forEach(
           broker ->
-              omissions.add("the ids of the brokers have gaps, so they begin with 0", broker.id()));
+              omissions.note(
+                  "the ids of the brokers have gaps, so they begin with 0", broker.id()));
     } else if (first != 0) {
       kafka.firstId(first);
     }
@@ -136,21 +131,14 @@ final class BrokerTranslator {
         broker ->
             broker
                 .rack()
-                .ifPresent(rack -> omissions.add("the names of racks are left out", rack)));
+                .ifPresent(rack -> omissions.note("the names of racks are left out", rack)));
     topics.forEach(kafka::topic);
     return kafka.build();
   }
 
   private Optional<String> release() {
-    int level = features.getOrDefault("metadata.version", 0);
-    return RELEASES.stream()
-        .filter(release -> release.getKey() <= level)
-        .map(Map.Entry::getValue)
-        .findFirst()
-        .or(
-            () ->
-                value("inter.broker.protocol.version")
-                    .map(version -> version.replaceFirst("^(\\d+\\.\\d+).*", "$1")));
+    return KafkaReleases.ofLevel(features.getOrDefault("metadata.version", 0))
+        .or(() -> value("inter.broker.protocol.version").map(KafkaReleases::ofProtocol));
   }
 
   private Map<String, String> settings() {
@@ -163,23 +151,25 @@ final class BrokerTranslator {
             || (entry.value() == null && !entry.isSensitive())) {
           continue;
         }
-        if (OF_AUTHORIZER.contains(key)) {
-          omissions.add("permissions by settings are left out, so only ACLs give any", key);
+        if (isOpen && key.equals(SharedPermissions.ALLOW_EVERYONE)) {
+          settings.put(key, "true");
+        } else if (OF_AUTHORIZER.contains(key)) {
+          omissions.add("Kafka doesn't return these settings, so only ACLs give permissions", key);
         } else if (SettingScope.of(key) == SettingScope.DEPLOYMENT || key.contains(".throttled.")) {
-          omissions.add("ids, addresses, folders and the security of listeners are left out");
+          omissions.note("ids, addresses, folders and the security of listeners are left out");
         } else if (entry.value() == null
             || entry.isSensitive()
             || Secrets.isSecret(key)
             || !(SettingsCatalog.kafkaBroker().knows(key)
                 || SettingsCatalog.kafkaBroker("4.0").knows(key))) {
-          omissions.add("secret and unknown settings are left out", key);
+          omissions.note("secret and unknown settings are left out", key);
         } else {
-          settings.putIfAbsent(key, entry.value());
+          if (config.equals(configs.values().iterator().next())) {
+            settings.put(key, entry.value());
+          }
           if (configs.values().stream()
               .anyMatch(other -> !value(other, key).equals(Optional.of(entry.value())))) {
-            omissions.add(
-                "settings differ between brokers, of which the first one that has them counts",
-                key);
+            omissions.add("settings differ between brokers, of which the first one counts", key);
           }
         }
       }

@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.verify.internal.source.JavaSource;
@@ -10,12 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A running cluster as a client can read it. It contains no password and no key. */
 public final class ClusterDescription {
   private final ClusterSpec spec;
+
+  /** Returns the specification in which these principals have these names. */
+  private final Function<Map<String, String>, ClusterSpec> withNames;
+
   private final List<Broker> brokers;
   private final Map<String, Integer> features;
   private final List<String> failures;
@@ -23,11 +29,13 @@ public final class ClusterDescription {
 
   ClusterDescription(
       ClusterSpec spec,
+      Function<Map<String, String>, ClusterSpec> withNames,
       List<Broker> brokers,
       Map<String, Integer> features,
       List<String> failures,
       List<String> omissions) {
     this.spec = spec;
+    this.withNames = withNames;
     this.brokers = List.copyOf(brokers);
     this.features = Collections.unmodifiableMap(new TreeMap<>(features));
     this.failures = List.copyOf(failures);
@@ -70,23 +78,32 @@ public final class ClusterDescription {
 
   /**
    * Writes the specification as JSON, which {@link Twin#of(Path)} reads. An existing file is
-   * replaced.
+   * replaced, but its users keep their names.
    *
    * @throws UncheckedIOException if the file can't be written
    */
   public void writeTo(Path file) {
-    SpecFile.write(spec, file);
+    SpecFile.write(withNames.apply(storedNames(file)), file);
+  }
+
+  private static Map<String, String> storedNames(Path file) {
+    try {
+      ClusterSpec stored = SpecFile.read(file);
+      // The file of an earlier version lacks the principals.
+      return stored.origin().isPresent() ? UserNames.in(stored) : Map.of();
+    } catch (UncheckedIOException | MalformedSpecException none) {
+      return Map.of();
+    }
   }
 
   /**
-   * Returns the source of a Java class whose method {@code spec()} builds the specification with
-   * the DSL.
+   * Returns the source of a Java class whose method {@code spec()} builds the specification.
    *
    * @param className the name of the class, with its package
    * @throws IllegalArgumentException if that is no valid name
    */
   public String toJava(String className) {
-    return new JavaSource(spec).of(className);
+    return new JavaSource(spec, exposure -> UserListener.SOURCE).of(className);
   }
 
   /** Returns a summary, and a line for each omission. */

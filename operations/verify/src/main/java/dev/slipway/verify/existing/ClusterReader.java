@@ -2,15 +2,18 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.verify.existing.ClusterDescription.Broker;
 import dev.slipway.verify.internal.admin.QuotaEntities;
+import dev.slipway.verify.internal.existing.AclFormats;
 import dev.slipway.verify.internal.existing.Omissions;
 import dev.slipway.verify.internal.existing.Responses;
 import dev.slipway.verify.internal.existing.TopicSpecs;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,17 +21,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Sends the requests that describe a cluster. An instance is for one run. */
 final class ClusterReader {
@@ -64,9 +77,8 @@ final class ClusterReader {
     KafkaFuture<List<String>> users = admin.describeUserScramCredentials().users();
     KafkaFuture<FeatureMetadata> finalized = admin.describeFeatures().featureMetadata();
     Map<Integer, KafkaFuture<Config>> configs = requestSettings(brokers);
-    List<TopicSpec> topics =
-        new TopicSpecs(admin, responses, omissions)
-            .read(required("its topics can't be listed", admin.listTopics().names()));
+    Set<String> listed = required("its topics can't be listed", admin.listTopics().names());
+    List<TopicSpec> topics = new TopicSpecs(admin, responses, omissions).read(listed);
 
     Map<String, Integer> features = new TreeMap<>();
     responses
@@ -81,29 +93,122 @@ final class ClusterReader {
             responses
                 .optional("settings of brokers", id, config)
                 .ifPresent(read -> settings.put(id, read)));
-    BrokerTranslator nodes = new BrokerTranslator(brokers, settings, features, omissions);
-    ClusterSpec.Builder spec =
+    Optional<Collection<AclBinding>> permissions = responses.optional("ACLs", acls);
+    boolean isOpen =
+        permissions.filter(all -> isOpen(all, hasHiddenTopics(all, listed))).isPresent();
+    BrokerTranslator nodes = new BrokerTranslator(brokers, settings, features, isOpen, omissions);
+    ClusterSpec base =
         ClusterSpec.builder()
             .name(clients.name())
             .quorum(nodes.quorum(this::controllers))
-            .kafka(nodes.kafka(topics));
-
+            .kafka(nodes.kafka(topics))
+            .build();
     Map<QuotaEntity, Map<String, Double>> limits = new HashMap<>();
     responses
         .optional("quotas", quotas)
         .ifPresent(
             all -> all.forEach((entity, values) -> limits.put(QuotaEntities.of(entity), values)));
-    Optional<Collection<AclBinding>> permissions = responses.optional("ACLs", acls);
-    new UserTranslator(omissions)
-        .security(
-            permissions,
-            responses.wasDenied() || nodes.hasAuthorizer(),
-            limits,
-            responses.optional("users with passwords", users).orElse(List.of()),
-            clients.setting("security.protocol", "PLAINTEXT"))
-        .ifPresent(spec::security);
+    List<String> withPasswords =
+        responses.optional("users with passwords", users).orElse(List.of());
+    Function<Map<String, String>, ClusterSpec> withNames =
+        names -> {
+          ClusterSpec.Builder spec = base.toBuilder();
+          OriginSpec.Builder origin = OriginSpec.builder();
+          boolean isSecured =
+              new UserTranslator(omissions, origin, names)
+                  .addTo(
+                      spec,
+                      permissions,
+                      responses.wasDenied() || nodes.hasAuthorizer(),
+                      limits,
+                      withPasswords,
+                      clients.setting("security.protocol", "PLAINTEXT"));
+          List<String> noticed =
+              Stream.concat(responses.failures().stream(), omissions.ofClients().stream()).toList();
+          noticed.forEach(origin::omission);
+          return (isSecured || !noticed.isEmpty() ? spec.origin(origin.build()) : spec).build();
+        };
     return new ClusterDescription(
-        spec.build(), brokers, features, responses.failures(), omissions.lines());
+        withNames.apply(Map.of()),
+        withNames,
+        brokers,
+        features,
+        responses.failures(),
+        omissions.lines());
+  }
+
+  /**
+   * Lists the topics that an ACL names and that this client may not see, and returns whether there
+   * are any.
+   */
+  private boolean hasHiddenTopics(Collection<AclBinding> acls, Set<String> listed) {
+    List<String> named =
+        acls.stream()
+            .map(AclBinding::pattern)
+            .filter(
+                pattern ->
+                    pattern.resourceType() == ResourceType.TOPIC
+                        && pattern.patternType() == PatternType.LITERAL)
+            .map(ResourcePattern::name)
+            .filter(
+                name ->
+                    AclFormats.isTopic(name)
+                        && !listed.contains(name)
+                        && !TopicSpecs.isInternal(name))
+            .distinct()
+            .toList();
+    List<String> hidden = denied(named);
+    hidden.forEach(
+        topic ->
+            omissions.add(
+                "topics that an ACL names and that this client may not see are left out, if they exist",
+                topic));
+    return !hidden.isEmpty();
+  }
+
+  /**
+   * Checks whether resources without ACLs are known to be open. That is so if this client is no
+   * super user, and may describe a topic to which no ACL applies.
+   */
+  private boolean isOpen(Collection<AclBinding> acls, boolean hasHiddenTopics) {
+    if (acls.stream()
+        .anyMatch(
+            acl ->
+                acl.pattern().resourceType() == ResourceType.TOPIC
+                    && acl.pattern().name().equals("*"))) {
+      return false;
+    }
+    boolean isNoSuperUser =
+        hasHiddenTopics
+            || responses
+                .optional(
+                    "own permissions",
+                    admin
+                        .describeCluster(
+                            new DescribeClusterOptions().includeAuthorizedOperations(true))
+                        .authorizedOperations()
+                        .thenApply(
+                            own -> own != null && !own.contains(AclOperation.CLUSTER_ACTION)))
+                .orElse(false);
+    return isNoSuperUser && denied(List.of("-" + UUID.randomUUID())).isEmpty();
+  }
+
+  private List<String> denied(List<String> topics) {
+    List<String> denied = new ArrayList<>();
+    admin
+        .describeTopics(topics)
+        .topicNameValues()
+        .forEach(
+            (topic, description) -> {
+              try {
+                responses.await(description);
+              } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                  denied.add(topic);
+                }
+              }
+            });
+    return denied;
   }
 
   private Map<Integer, KafkaFuture<Config>> requestSettings(List<Broker> brokers) {
@@ -130,7 +235,7 @@ final class ClusterReader {
           .optional("controllers", admin.describeMetadataQuorum().quorumInfo())
           .map(quorum -> quorum.voters().size());
     } catch (LinkageError olderClients) {
-      omissions.add("not read without kafka-clients 3.3", "controllers");
+      omissions.note("not read without kafka-clients 3.3", "controllers");
       return Optional.empty();
     }
   }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -73,6 +74,14 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
     try {
       return KafkaClients.making(client);
     } catch (KafkaException e) {
+      if (isOfJaas(e)) {
+        // Kafka's message can have parts of the password.
+        throw new NotReadyException(
+            FailureCode.CREDENTIALS_UNAVAILABLE,
+            context()
+                + "sasl.jaas.config can't be parsed (expected: <login module> required name=\"value\" ...;)\n  fix: correct its quotation marks, and end it with a semicolon",
+            List.of());
+      }
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       throw new NotReadyException(
           FailureCode.ADDRESS_UNAVAILABLE,
@@ -83,6 +92,12 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
           List.of(),
           e);
     }
+  }
+
+  private static boolean isOfJaas(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .flatMap(cause -> Stream.of(cause.getStackTrace()))
+        .anyMatch(frame -> frame.getClassName().endsWith(".JaasConfig"));
   }
 
   private Map<String, Object> common() {

@@ -7,11 +7,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -69,22 +76,13 @@ record RecordCopier(ExistingClients source, ExistingClients target, int most) {
       Producer<byte[], byte[]> producer,
       List<TopicPartition> partitions) {
     Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-    Map<TopicPartition, Long> starts = starts(consumer.beginningOffsets(partitions), ends, most);
-    consumer.assign(partitions);
-    starts.forEach(consumer::seek);
     AtomicReference<@Nullable Exception> refusal = new AtomicReference<>();
-    long copied = 0;
-    Deadline limit = Deadline.exact(source.limit());
-    while (refusal.get() == null
-        && ends.entrySet().stream()
-            .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
-      if (limit.passed()) {
-        throw new TimeoutException(
-            "no records of " + partitions.get(0).topic() + " within " + limit);
-      }
-      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-        if (record.offset()
-            < ends.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L)) {
+    AtomicLong copied = new AtomicLong();
+    read(
+        consumer,
+        starts(consumer, ends),
+        ends,
+        record -> {
           Future<RecordMetadata> unused =
               producer.send(
                   new ProducerRecord<>(
@@ -95,39 +93,125 @@ record RecordCopier(ExistingClients source, ExistingClients target, int most) {
                       record.value(),
                       record.headers()),
                   (written, failure) -> refusal.compareAndSet(null, failure));
-          copied++;
-          limit = Deadline.exact(source.limit());
-        }
-      }
-    }
+          copied.incrementAndGet();
+          return refusal.get() == null;
+        });
     producer.flush();
     Exception refused = refusal.get();
     if (refused != null) {
       throw target.failure(
           "the twin does not accept all records of " + partitions.get(0).topic(), refused);
     }
-    return copied;
+    return copied.get();
+  }
+
+  /** Passes the records between offsets to a reader, until that returns false. */
+  private void read(
+      Consumer<byte[], byte[]> consumer,
+      Map<TopicPartition, Long> starts,
+      Map<TopicPartition, Long> ends,
+      Predicate<ConsumerRecord<byte[], byte[]>> reader) {
+    Set<TopicPartition> open = new HashSet<>(starts.keySet());
+    consumer.assign(open);
+    starts.forEach(consumer::seek);
+    Deadline limit = Deadline.exact(source.limit());
+    while (true) {
+      if (open.removeIf(
+          partition -> consumer.position(partition) >= ends.getOrDefault(partition, 0L))) {
+        consumer.assign(open);
+      }
+      if (open.isEmpty()) {
+        return;
+      }
+      if (limit.passed()) {
+        throw new TimeoutException(
+            "no records of " + open.iterator().next().topic() + " within " + limit);
+      }
+      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+        limit.restart();
+        if (record.offset() < ends.getOrDefault(partition(record), 0L) && !reader.test(record)) {
+          return;
+        }
+      }
+    }
+  }
+
+  private static TopicPartition partition(ConsumerRecord<?, ?> record) {
+    return new TopicPartition(record.topic(), record.partition());
   }
 
   /**
-   * Returns the first offset to copy of each partition. Each gets an equal part, and small ones
-   * leave theirs to the others.
+   * Returns the first offset to copy of each partition. Compaction and transactions leave offsets
+   * without records, so the range at the end of a partition doubles until it has enough records.
    */
-  static Map<TopicPartition, Long> starts(
-      Map<TopicPartition, Long> firsts, Map<TopicPartition, Long> ends, int most) {
-    ToLongFunction<TopicPartition> size =
+  private Map<TopicPartition, Long> starts(
+      Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
+    Map<TopicPartition, Long> firsts = consumer.beginningOffsets(ends.keySet());
+    Map<TopicPartition, Long> searched = new HashMap<>(ends);
+    Map<TopicPartition, NavigableSet<Long>> found = new HashMap<>();
+    Function<TopicPartition, NavigableSet<Long>> offsets =
+        partition -> found.computeIfAbsent(partition, first -> new TreeSet<>());
+    ToLongFunction<TopicPartition> unsearched =
         partition ->
-            Math.max(0, ends.getOrDefault(partition, 0L) - firsts.getOrDefault(partition, 0L));
-    Map<TopicPartition, Long> starts = new HashMap<>();
+            Math.max(0, searched.getOrDefault(partition, 0L) - firsts.getOrDefault(partition, 0L));
+    while (true) {
+      Map<TopicPartition, Long> earlier = new HashMap<>();
+      Map<TopicPartition, Long> starts = new HashMap<>();
+      shares(
+              ends.keySet(),
+              partition -> offsets.apply(partition).size() + unsearched.applyAsLong(partition),
+              most)
+          .forEach(
+              (partition, share) -> {
+                long from = searched.getOrDefault(partition, 0L);
+                long missing = share - offsets.apply(partition).size();
+                if (missing > 0) {
+                  earlier.put(
+                      partition,
+                      from
+                          - Math.min(
+                              unsearched.applyAsLong(partition),
+                              Math.max(missing, ends.getOrDefault(partition, 0L) - from)));
+                } else {
+                  offsets.apply(partition).stream()
+                      .skip(-missing)
+                      .findFirst()
+                      .ifPresent(offset -> starts.put(partition, offset));
+                }
+              });
+      if (earlier.isEmpty()) {
+        return starts;
+      }
+      read(
+          consumer,
+          earlier,
+          searched,
+          record -> {
+            NavigableSet<Long> last = offsets.apply(partition(record));
+            last.add(record.offset());
+            if (last.size() > most) {
+              last.pollFirst();
+            }
+            return true;
+          });
+      searched.putAll(earlier);
+    }
+  }
+
+  /** Divides a number of records equally. Small partitions leave their part to the others. */
+  private static Map<TopicPartition, Long> shares(
+      Set<TopicPartition> partitions, ToLongFunction<TopicPartition> size, int most) {
+    Map<TopicPartition, Long> shares = new HashMap<>();
     long left = most;
     for (TopicPartition partition :
-        ends.keySet().stream()
+        partitions.stream()
             .sorted(Comparator.comparingLong(size).thenComparing(TopicPartition::partition))
             .toList()) {
-      long taken = Math.min(size.applyAsLong(partition), left / (ends.size() - starts.size()));
-      starts.put(partition, ends.getOrDefault(partition, 0L) - taken);
+      long taken =
+          Math.min(size.applyAsLong(partition), left / (partitions.size() - shares.size()));
+      shares.put(partition, taken);
       left -= taken;
     }
-    return starts;
+    return shares;
   }
 }

@@ -9,7 +9,7 @@ enum SettingScope {
   DEPLOYMENT(
       "(broker\\.id|node\\.id|reserved\\.broker|process\\.roles|log\\.dirs?$|cordoned|metadata\\.log\\.dir|metadata\\.max\\.idle"
           + "|advertised|listener|early\\.start|control\\.plane|controller\\.(listener|quorum)|inter\\.broker|security\\.inter"
-          + "|zookeeper|ssl|sasl|authorizer|principal|super\\.users|allow\\.everyone|port$|host\\.name|broker\\.rack).*"),
+          + "|zookeeper|ssl|sasl|authorizer|principal|super\\.users|port$|host\\.name|broker\\.rack).*"),
 
   /** Plug-ins, files, other servers and the size of the hardware. */
   ENVIRONMENT(

@@ -6,6 +6,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.Secrets;
@@ -15,6 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +31,10 @@ final class SpecDifferences {
    * listed.
    */
   static List<String> between(ClusterSpec stored, ClusterSpec running) {
-    Map<List<String>, String> before = facts(stored);
-    Map<List<String>, String> now = facts(running);
+    // The file of an earlier version has neither principals nor other permissions.
+    boolean hasOrigin = stored.origin().isPresent() || stored.security().isEmpty();
+    Map<List<String>, String> before = facts(stored, stored.origin());
+    Map<List<String>, String> now = facts(running, running.origin().filter(any -> hasOrigin));
     return Stream.concat(before.keySet().stream(), now.keySet().stream())
         .distinct()
         .filter(place -> !Objects.equals(before.get(place), now.get(place)))
@@ -58,8 +64,12 @@ final class SpecDifferences {
   }
 
   /** Returns the values by their places. A place has a name, and a second one for a part. */
-  private static Map<List<String>, String> facts(ClusterSpec spec) {
+  private static Map<List<String>, String> facts(ClusterSpec spec, Optional<OriginSpec> origin) {
     Map<List<String>, String> facts = new HashMap<>();
+    Map<String, String> principals = origin.map(OriginSpec::principals).orElse(Map.of());
+    UnaryOperator<String> principal = name -> principals.getOrDefault(name, name);
+    origin.ifPresent(
+        known -> known.otherPermissions().forEach(other -> facts.put(List.of(other), "")));
     KafkaSpec kafka = spec.kafka();
     facts.put(List.of("brokers"), Integer.toString(kafka.brokers()));
     facts.put(List.of("version"), kafka.version());
@@ -85,19 +95,25 @@ final class SpecDifferences {
     spec.security()
         .ifPresent(
             security -> {
-              security.users().forEach(user -> facts.put(List.of("user " + user.name()), ""));
+              security
+                  .users()
+                  .forEach(user -> facts.put(List.of("user " + principal.apply(user.name())), ""));
               AclPlan.of(security)
-                  .forEach(acl -> facts.put(List.of("user " + acl.user(), text(acl)), ""));
+                  .forEach(
+                      acl ->
+                          facts.put(List.of("user " + principal.apply(acl.user()), text(acl)), ""));
               SharedPermissions.acls(security)
                   .forEach(acl -> facts.put(List.of("every user, " + text(acl)), ""));
               for (QuotaSpec quota : security.quotas()) {
+                Map<String, String> entity =
+                    new TreeMap<>(QuotaEntity.of(quota, List.of()).names());
+                entity.computeIfPresent(QuotaEntity.USER, (key, name) -> principal.apply(name));
                 quota
                     .limits()
                     .forEach(
                         (limit, value) ->
                             facts.put(
-                                List.of(
-                                    "quota of " + QuotaEntity.of(quota, List.of()) + ", " + limit),
+                                List.of("quota of " + new QuotaEntity(entity) + ", " + limit),
                                 value));
               }
             });

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A small cluster for tests with the topics, portable settings, users, permissions and quotas of
@@ -33,7 +34,12 @@ public final class Twin {
     TwinPlanner planner = new TwinPlanner(original, mostBrokers, version(original));
     this.original = original;
     this.spec = planner.spec();
-    this.omissions = planner.omissions();
+    this.omissions =
+        Stream.concat(
+                original.origin().stream().flatMap(origin -> origin.omissions().stream()),
+                planner.omissions().stream())
+            .distinct()
+            .toList();
   }
 
   /**
@@ -72,7 +78,10 @@ public final class Twin {
     return spec;
   }
 
-  /** Returns what the twin lacks of the original, or has in a reduced form. */
+  /**
+   * Returns what the twin lacks of the original, or has in a reduced form. Each start logs those
+   * that change what a client sees.
+   */
   public List<String> omissions() {
     return omissions;
   }

@@ -9,6 +9,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.MetadataQuorum;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.PodSpec;
 import dev.slipway.core.model.ResourcesSpec;
@@ -21,9 +22,11 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.verify.internal.existing.Omissions;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -47,6 +50,8 @@ final class TwinPlanner {
   /** The number of replicas and ACLs up to which the default heap is enough. */
   private static final int SMALL = 1_000;
 
+  private static final int LONGEST_NAME = 30;
+
   private final ClusterSpec original;
   private final int brokers;
   private final String version;
@@ -64,13 +69,12 @@ final class TwinPlanner {
   }
 
   ClusterSpec spec() {
-    ClusterSpec.Builder twin =
-        ClusterSpec.builder().name(original.name()).quorum(quorum()).kafka(kafka());
-    original.security().map(this::security).ifPresent(twin::security);
+    ClusterSpec.Builder twin = ClusterSpec.builder().name(name()).quorum(quorum()).kafka(kafka());
+    original.security().ifPresent(security -> secure(twin, security));
     original
         .kafka()
         .sasl()
-        .ifPresent(sasl -> omissions.add("left out", "SASL with existing passwords"));
+        .ifPresent(sasl -> omissions.add("SASL with existing passwords is left out"));
     KafkaSpec kafka = original.kafka();
     Map.of(
             "mesh", original.mesh().isPresent(),
@@ -86,10 +90,20 @@ final class TwinPlanner {
         .forEach(
             (part, isSpecified) -> {
               if (isSpecified) {
-                omissions.add("left out", part);
+                omissions.note("left out", part);
               }
             });
-    return twin.build();
+    Set<String> noticed =
+        new LinkedHashSet<>(original.origin().map(OriginSpec::omissions).orElse(List.of()));
+    noticed.addAll(omissions.ofClients());
+    OriginSpec.Builder origin = OriginSpec.builder();
+    noticed.forEach(origin::omission);
+    return (noticed.isEmpty() ? twin : twin.origin(origin.build())).build();
+  }
+
+  private String name() {
+    String name = original.name().replace('.', '-').replaceFirst("^(?=\\d)", "kafka-");
+    return name.substring(0, Math.min(LONGEST_NAME, name.length())).replaceFirst("-+$", "");
   }
 
   /** Returns one node for the metadata, so that tests can stop any broker. */
@@ -97,20 +111,20 @@ final class TwinPlanner {
     boolean usesKraft =
         original.quorum() instanceof KraftSpec || original.quorum() instanceof CombinedKraft;
     if (!usesKraft && !KafkaSpec.isSinceFour(version)) {
-      omissions.add("the quorum is one ZooKeeper server");
+      omissions.note("the quorum is one ZooKeeper server");
       return ZooKeeperSpec.builder().servers(1).build();
     }
-    omissions.add("the quorum is one controller");
+    omissions.note("the quorum is one controller");
     return KraftSpec.builder().controllers(1).build();
   }
 
   private KafkaSpec kafka() {
     KafkaSpec kafka = original.kafka();
     if (brokers < kafka.brokers()) {
-      omissions.add(brokers + " brokers run in place of " + kafka.brokers());
+      omissions.note(brokers + " brokers run in place of " + kafka.brokers());
     }
     if (!version.equals(kafka.version())) {
-      omissions.add("Kafka " + version + " runs in place of " + kafka.version());
+      omissions.note("Kafka " + version + " runs in place of " + kafka.version());
     }
     Map<String, String> settings = settings(kafka.settings());
     List<TopicSpec> topics = kafka.topics().stream().map(topic -> topic(topic, settings)).toList();
@@ -206,7 +220,7 @@ final class TwinPlanner {
 
   private int reduced(int number, int most, String what, String name) {
     if (number > most) {
-      omissions.add(what + " are reduced", name);
+      omissions.note(what + " are reduced", name);
     }
     return Math.min(number, most);
   }
@@ -224,7 +238,12 @@ final class TwinPlanner {
     settings.forEach(
         (key, value) -> {
           if (!isPortable.test(key) || Secrets.isSecret(key) || value.contains("${")) {
-            omissions.add(what + " that depend on their environment are left out", key);
+            if (value.contains("${")
+                || key.matches("authorizer\\..*|super\\.users|.*\\.policy\\.class\\.name")) {
+              omissions.add(what + " with variables, policies or an authorizer are left out", key);
+            } else {
+              omissions.note(what + " that depend on their environment are left out", key);
+            }
           } else if (catalog.find(key).isEmpty() || catalog.rejectionOf(key, value).isPresent()) {
             omissions.add(what + " that Kafka " + version + " doesn't accept are left out", key);
           } else {
@@ -234,25 +253,52 @@ final class TwinPlanner {
     return portable;
   }
 
-  private SecuritySpec security(SecuritySpec security) {
+  private void secure(ClusterSpec.Builder cluster, SecuritySpec security) {
+    List<UserSpec> anonymous = security.users().stream().filter(TwinPlanner::isAnonymous).toList();
+    boolean hasUsers = anonymous.size() < security.users().size();
+    if (!hasUsers
+        && anonymous.stream().anyMatch(TwinPlanner::isUnrestricted)
+        && security.acls().isEmpty()
+        && security.quotas().isEmpty()) {
+      omissions.note("the twin isn't secured, since its only user is an anonymous administrator");
+      return;
+    }
     SecuritySpec.Builder twin = SecuritySpec.builder();
     security.users().forEach(user -> twin.user(user(user)));
     security.acls().forEach(twin::acl);
     security.quotas().forEach(twin::quota);
     ListenerSecuritySpec client = security.listener("client");
-    long anonymous = security.users().stream().filter(TwinPlanner::isAnonymous).count();
-    if (anonymous == security.users().size() && anonymous > 0 && client.plaintext().isPresent()) {
-      twin.plaintext("client", client.plaintext().get());
-    } else if (anonymous > 0) {
+    if (!anonymous.isEmpty() && security.listeners().stream().anyMatch(TwinPlanner::isOpen)) {
+      UserListener.openClient(cluster, twin, hasUsers, omissions);
+    } else if (!anonymous.isEmpty()) {
       twin.listener("client", Authentication.NONE);
     } else if (client
         .authentication()
         .filter(way -> way != Authentication.MUTUAL_TLS && way != Authentication.NONE)
         .isPresent()) {
-      twin.listener("client", Authentication.SCRAM_SHA_512);
+      twin.listener(
+          "client",
+          listener ->
+              client
+                  .plaintext()
+                  .ifPresent(listener.authentication(Authentication.SCRAM_SHA_512)::plaintext));
     }
-    omissions.add("users have new passwords or certificates, for one listener");
-    return twin.build();
+    omissions.note("users have new passwords or certificates, for one listener");
+    cluster.security(twin.build());
+  }
+
+  private static boolean isOpen(ListenerSecuritySpec listener) {
+    return listener.plaintext().isPresent()
+        && listener.authentication().orElse(Authentication.NONE) == Authentication.NONE;
+  }
+
+  private static boolean isUnrestricted(UserSpec user) {
+    return user.equals(
+        UserSpec.builder()
+            .name(user.name())
+            .authentication(Authentication.NONE)
+            .admin(true)
+            .build());
   }
 
   private static boolean isAnonymous(UserSpec user) {

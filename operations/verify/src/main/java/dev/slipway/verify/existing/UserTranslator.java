@@ -4,19 +4,20 @@ import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.core.model.TextFormat;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.UserPlan;
+import dev.slipway.verify.internal.existing.AclFormats;
 import dev.slipway.verify.internal.existing.Omissions;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,13 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Expresses the ACLs, quotas and users of a running cluster as a part of a specification. An
@@ -38,41 +36,38 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 final class UserTranslator {
   private static final String USER = "User:";
-  private static final String ANONYMOUS = "anonymous";
-  private static final int LONGEST_NAME = 48;
-
-  /**
-   * An address as Java prints it. Kafka compares the texts, so no client has one in another form.
-   */
-  private static final Pattern ADDRESS =
-      Pattern.compile(
-          "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}|([0-9a-f]{1,4}:){7}[0-9a-f]{1,4}");
-
-  private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)\\s*CN=([^,]+)");
-  private static final Pattern RESERVED =
-      Pattern.compile(
-          "(?i)(slipway|" + MutualTls.NODES + ")|(slipway|ca|metrics|listener)_.*|(?-i:ANONYMOUS)");
-
   private static final Set<String> OPERATIONS =
       Set.copyOf(Stream.of(AclSpec.Operation.values()).map(Enum::name).toList());
 
   private final Omissions omissions;
+  private final OriginSpec.Builder origin;
+  private final Map<String, String> stored;
 
   /** The names in the specification, by principal. */
   private final Map<String, String> names = new TreeMap<>();
 
-  UserTranslator(Omissions omissions) {
+  /**
+   * Creates a translator.
+   *
+   * @param origin receives the principals, and the permissions that are left out
+   * @param stored the names that principals keep
+   */
+  UserTranslator(Omissions omissions, OriginSpec.Builder origin, Map<String, String> stored) {
     this.omissions = omissions;
+    this.origin = origin;
+    this.stored = stored;
   }
 
   /**
-   * Returns the security; empty if the cluster has neither ACLs, nor quotas, nor users.
+   * Adds the security, unless the cluster has neither ACLs, nor quotas, nor users. Returns whether
+   * it has added it.
    *
    * @param acls empty if the cluster has no authorizer, or they can't be read
    * @param withPasswords the users that have passwords for SCRAM
    * @param protocol the security protocol of the client that has read them
    */
-  Optional<SecuritySpec> security(
+  boolean addTo(
+      ClusterSpec.Builder cluster,
       Optional<Collection<AclBinding>> acls,
       boolean hasAuthorizer,
       Map<QuotaEntity, Map<String, Double>> quotas,
@@ -84,7 +79,7 @@ final class UserTranslator {
         omissions.add(
             "TLS and SASL are left out, since no user is known and everybody may do everything");
       }
-      return Optional.empty();
+      return false;
     }
     Map<String, List<AclSpec>> byPrincipal = acls(acls.orElse(List.of()));
     Set<String> principals = new TreeSet<>(byPrincipal.keySet());
@@ -120,63 +115,46 @@ final class UserTranslator {
     quotas.entrySet().stream()
         .sorted(Comparator.comparing(quota -> quota.getKey().toString()))
         .forEach(quota -> quota(quota.getKey(), quota.getValue()).ifPresent(security::quota));
-    if (names.keySet().equals(Set.of(UserPlan.ANONYMOUS))
-        && protocol.equalsIgnoreCase("PLAINTEXT")) {
-      security.plaintext("client", "as in the cluster that was read");
+    if (names.containsKey(UserPlan.ANONYMOUS) && protocol.equalsIgnoreCase("PLAINTEXT")) {
+      UserListener.openClient(cluster, security, names.size() > 1, omissions);
     } else if (names.containsKey(UserPlan.ANONYMOUS)) {
       security.listener("client", Authentication.NONE);
+    } else if (protocol.equalsIgnoreCase("SASL_PLAINTEXT")) {
+      security.listener(
+          "client",
+          listener ->
+              listener
+                  .authentication(Authentication.SCRAM_SHA_512)
+                  .plaintext("as in the original"));
     } else if (usesSasl) {
       security.listener("client", Authentication.SCRAM_SHA_512);
     }
-    omissions.add(
+    omissions.note(
         "passwords and certificates are left out, and so are users without a SCRAM password, an ACL or a quota");
     if (!authorizes) {
-      omissions.add("the cluster has no authorizer, so each user has all permissions");
+      omissions.note("the cluster has no authorizer, so each user has all permissions");
     }
-    return Optional.of(security.build());
+    cluster.security(security.build());
+    return true;
   }
 
-  /** Gives each principal a name that a specification may have. Those that are valid stay. */
   private void name(Set<String> principals) {
-    Set<String> taken = new HashSet<>();
-    principals.stream()
-        .filter(
-            principal ->
-                principal.equals(validName(principal))
-                    && taken.add(principal.toLowerCase(Locale.ROOT)))
-        .forEach(principal -> names.put(principal, principal));
-    for (String principal : principals) {
-      if (!names.containsKey(principal)) {
-        String name = validName(principal);
-        for (int number = 2; !taken.add(name.toLowerCase(Locale.ROOT)); number++) {
-          name = validName(principal) + "-" + number;
-        }
-        names.put(principal, name);
-        if (!principal.equals(UserPlan.ANONYMOUS)) {
-          omissions.add("users have other names", principal + " is " + name);
-        }
-      }
-    }
-  }
-
-  private static String validName(String principal) {
-    if (principal.equals(UserPlan.ANONYMOUS)) {
-      return ANONYMOUS;
-    }
-    Matcher subject = COMMON_NAME.matcher(principal);
-    String name =
-        (subject.find()
-                ? subject.group(1)
-                : principal.replaceFirst("^system:serviceaccount:([^:]+):(.+)", "$2.$1"))
-            .replaceAll("[^A-Za-z0-9._@-]", "-");
-    String valid =
-        name.matches("[A-Za-z0-9].*") && !RESERVED.matcher(name).matches() ? name : "user-" + name;
-    return valid.substring(0, Math.min(valid.length(), LONGEST_NAME));
+    names.putAll(UserNames.of(principals, stored));
+    names.forEach(
+        (principal, name) -> {
+          if (!principal.equals(name)) {
+            origin.principal(name, principal);
+            if (!principal.equals(UserPlan.ANONYMOUS)) {
+              omissions.note("users have other names", principal + " is " + name);
+            }
+          }
+        });
   }
 
   /** Returns the ACLs by principal, with all operations on one resource together. */
   private Map<String, List<AclSpec>> acls(Collection<AclBinding> bindings) {
     Map<String, Map<List<String>, List<AclBinding>>> grouped = new TreeMap<>();
+    Set<String> others = new TreeSet<>();
     Comparator<List<String>> order = Comparator.comparing(Object::toString);
     for (AclBinding acl : bindings) {
       if (isExpressible(acl)) {
@@ -192,18 +170,12 @@ final class UserTranslator {
                 none -> new ArrayList<>())
             .add(acl);
       } else {
-        omissions.add(
-            "ACLs that a specification can't have are left out",
-            acl.entry().permissionType()
-                + " "
-                + acl.entry().principal()
-                + " "
-                + acl.entry().operation()
-                + " "
-                + acl.pattern().resourceType()
-                + " "
-                + acl.pattern().name());
+        others.add(text(acl));
       }
+    }
+    for (String other : others) {
+      omissions.add("ACLs that a specification can't have are left out", other);
+      origin.otherPermission("ACL " + other);
     }
     Map<String, List<AclSpec>> acls = new TreeMap<>();
     grouped.forEach(
@@ -217,19 +189,31 @@ final class UserTranslator {
     return acls;
   }
 
+  private static String text(AclBinding acl) {
+    return "%s %s %s %s %s%s%s"
+        .formatted(
+            acl.entry().permissionType(),
+            acl.entry().principal(),
+            acl.entry().operation(),
+            acl.pattern().resourceType(),
+            isPrefix(acl) ? "with the prefix " : "",
+            acl.pattern().name(),
+            acl.entry().host().equals("*") ? "" : " from " + acl.entry().host());
+  }
+
+  private static boolean isPrefix(AclBinding acl) {
+    return acl.pattern().patternType() == PatternType.PREFIXED;
+  }
+
   private static boolean isExpressible(AclBinding acl) {
-    String name = acl.pattern().name();
-    boolean isAny = name.equals("*") && acl.pattern().patternType() == PatternType.LITERAL;
     return acl.entry().principal().startsWith(USER)
         && !acl.isUnknown()
         && OPERATIONS.contains(acl.entry().operation().name())
-        && !name.isEmpty()
-        && name.equals(TextFormat.RESOURCE_NAME.normalize(name))
-        && (acl.entry().host().equals("*") || ADDRESS.matcher(acl.entry().host()).matches())
-        && (acl.pattern().resourceType() != ResourceType.TOPIC
-            || isAny
-            || name.matches("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}"))
-        && (acl.pattern().resourceType() != ResourceType.CLUSTER || name.equals("kafka-cluster"));
+        && AclFormats.isUsable(
+            acl.pattern().resourceType().name(),
+            acl.pattern().name(),
+            isPrefix(acl),
+            acl.entry().host());
   }
 
   private static AclSpec acl(List<AclBinding> ofResource) {
@@ -238,7 +222,7 @@ final class UserTranslator {
         AclSpec.builder()
             .resource(AclSpec.Resource.valueOf(first.pattern().resourceType().name()))
             .name(first.pattern().name())
-            .prefixed(first.pattern().patternType() == PatternType.PREFIXED)
+            .prefixed(isPrefix(first))
             .allows(operations(ofResource, AclPermissionType.ALLOW))
             .denies(operations(ofResource, AclPermissionType.DENY));
     return (first.entry().host().equals("*") ? acl : acl.host(first.entry().host())).build();
@@ -259,7 +243,7 @@ final class UserTranslator {
           !part.getValue().isEmpty()
               && (!part.getKey().equals(QuotaEntity.IP)
                   || part.getValue().equals(QuotaSpec.DEFAULT)
-                  || ADDRESS.matcher(part.getValue()).matches());
+                  || AclFormats.isAddress(part.getValue()));
       switch (isValid && limits.values().stream().allMatch(limit -> limit > 0)
           ? part.getKey()
           : "") {
@@ -268,6 +252,7 @@ final class UserTranslator {
         case QuotaEntity.IP -> quota.ip(part.getValue());
         default -> {
           omissions.add("quotas that a specification can't have are left out", entity);
+          origin.otherPermission("quota of " + entity + " " + new TreeMap<>(limits));
           return Optional.empty();
         }
       }

@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.internal.image.DefaultHeap;
 import dev.slipway.kubernetes.internal.image.ImageEntrypoint;
 import dev.slipway.kubernetes.internal.image.Probes;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.kubernetes.spi.VariableExpansion;
 import dev.slipway.kubernetes.spi.WorkloadContribution.Variable;
@@ -18,7 +19,6 @@ import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
-import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -135,7 +135,7 @@ final class NodeContainer {
     }
     for (VariableSpec variable : workload.pod().variables()) {
       variables.remove(variable.name());
-      environment.add(reference(variable));
+      environment.add(PodTemplates.variable(variable));
     }
     fields.forEach(
         (name, path) -> {
@@ -146,24 +146,6 @@ final class NodeContainer {
         (name, value) ->
             environment.add(new EnvVarBuilder().withName(name).withValue(value).build()));
     return environment;
-  }
-
-  private static EnvVar reference(VariableSpec variable) {
-    EnvVarSourceBuilder source = new EnvVarSourceBuilder();
-    if (variable.kind() == VariableSpec.Kind.SECRET) {
-      source
-          .withNewSecretKeyRef()
-          .withName(variable.source())
-          .withKey(variable.key())
-          .endSecretKeyRef();
-    } else {
-      source
-          .withNewConfigMapKeyRef()
-          .withName(variable.source())
-          .withKey(variable.key())
-          .endConfigMapKeyRef();
-    }
-    return new EnvVarBuilder().withName(variable.name()).withValueFrom(source.build()).build();
   }
 
   private static EnvVar field(String name, String path) {

@@ -4,6 +4,7 @@ import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.render.FieldConflicts.Claim;
 import dev.slipway.kubernetes.spi.Decoration;
@@ -88,7 +89,7 @@ final class PodFieldConflicts {
   static Stream<Claim> ofUser(Workload workload, RenderContext context) {
     Stream<Claim> together =
         workload.placement().antiAffinity() == AntiAffinity.NONE
-            ? Stream.of(claim("anti-affinity by", Placement.HOSTNAME_LABEL, "never"))
+            ? Stream.of(claim("anti-affinity by", PodTemplates.HOSTNAME, "never"))
             : Stream.of();
     return Stream.of(
             ofUser(workload, NodeContainer.of(workload, context)).entrySet().stream()

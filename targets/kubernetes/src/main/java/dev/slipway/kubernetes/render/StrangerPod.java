@@ -5,6 +5,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Plaintext.Met;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.Decoration;
 import dev.slipway.kubernetes.spi.ProviderSource;
@@ -102,7 +103,7 @@ public final class StrangerPod {
         .withNewLabelSelector()
         .withMatchLabels(context.selector(NodeRole.BROKER))
         .endLabelSelector()
-        .withTopologyKey(Placement.HOSTNAME_LABEL)
+        .withTopologyKey(PodTemplates.HOSTNAME)
         .endPodAffinityTerm()
         .endPreferredDuringSchedulingIgnoredDuringExecution()
         .endPodAffinity()

@@ -8,6 +8,7 @@ import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.DataLayout;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.RenderContext;
 import dev.slipway.kubernetes.spi.WorkloadContribution.Mount.Source;
@@ -48,27 +49,9 @@ final class Volumes {
     volumes.add(empty(SCRATCH));
     workload.added().volumes().forEach((name, mount) -> volumes.add(volume(name, mount.source())));
     List<MountSpec> own = workload.pod().mounts();
-    IntStream.range(0, own.size()).forEach(i -> volumes.add(volume(OF_USER + i, own.get(i))));
+    IntStream.range(0, own.size())
+        .forEach(i -> volumes.add(PodTemplates.volume(OF_USER + i, own.get(i))));
     return volumes;
-  }
-
-  private static Volume volume(String name, MountSpec mount) {
-    return switch (mount.kind()) {
-      case SECRET -> volume(name, new Source.OfSecret(mount.source()));
-      case CONFIG_MAP -> ofConfigMap(name, mount.source());
-      case CLAIM ->
-          new VolumeBuilder()
-              .withName(name)
-              .withNewPersistentVolumeClaim(mount.source(), true)
-              .build();
-      case IMAGE ->
-          new VolumeBuilder()
-              .withName(name)
-              .withNewImage()
-              .withReference(mount.source())
-              .endImage()
-              .build();
-    };
   }
 
   static List<VolumeMount> mounts(Workload workload) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -100,8 +101,14 @@ public final class NodeHost {
         case "await-leaders" -> query(request, KeptCluster::awaitLeaders);
         case "place-replicas" ->
             change(request, kept -> kept.placeReplicas(request.argumentsFrom(2)));
-        case "remove-minimums" ->
-            change(request, kept -> kept.removeMinimums(request.argumentsFrom(2)));
+        case "delete-topic-settings" ->
+            change(request, kept -> kept.deleteTopicSettings(request.argumentsFrom(2)));
+        case "ensure-topics" ->
+            change(
+                request,
+                kept ->
+                    kept.ensureTopics(
+                        Path.of(request.argument(2)), Set.copyOf(request.argumentsFrom(3))));
         case "create-topics" ->
             inBackground(
                 request,

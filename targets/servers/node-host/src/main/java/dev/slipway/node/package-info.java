@@ -16,6 +16,8 @@
  * <tr><td>{@code settle <request> <id>}</td><td>brings the node's data into the state that a stop leaves; the parent kills the process next</td></tr>
  * <tr><td>{@code await-brokers <request> <bootstrap> <count> <timeout in ms>}</td><td></td></tr>
  * <tr><td>{@code create-topics <request> <bootstrap> <file> <timeout in ms>}</td><td></td></tr>
+ * <tr><td>{@code ensure-topics <request> <bootstrap> <timeout in ms> <file> <topic with replicas>...}</td><td>also changes existing topics</td></tr>
+ * <tr><td>{@code delete-topic-settings <request> <bootstrap> <timeout in ms> <topic> <setting>...}</td><td></td></tr>
  * <tr><td>{@code await-metadata <request> <brokers> <timeout in ms> <topic>...}</td><td></td></tr>
  * <tr><td>{@code tell-brokers <request> <bootstrap> <timeout in ms> <setting> <value>}</td><td></td></tr>
  * <tr><td>{@code upgrade-features <request> <bootstrap> <timeout in ms>}</td><td>upgrades the features to the levels of a new cluster</td></tr>

@@ -12,6 +12,7 @@ import dev.slipway.testing.Clients;
 import dev.slipway.testing.OtherJvm;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
+import dev.slipway.verify.existing.ExistingCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -236,6 +237,35 @@ class DataFolderTest {
   private static String id(EmbeddedDeployment kafka) throws Exception {
     try (var admin = Clients.admin(kafka.bootstrapServers())) {
       return admin.describeCluster().clusterId().get();
+    }
+  }
+
+  @Test
+  void appliesChangedTopics(@TempDir Path folder) throws Exception {
+    EmbeddedTarget kept = EmbeddedTarget.create().dataIn(folder);
+    ClusterSpec first =
+        cluster("kept")
+            .kraft()
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(1)
+                        .topic("orders", topic -> topic.setting("retention.ms", "1000000")))
+            .build();
+    kept.deploy(first).close();
+    ClusterSpec second =
+        cluster(first)
+            .kafka(
+                kafka ->
+                    kafka.topic(
+                        "orders",
+                        topic ->
+                            topic.partitions(3).replicas(1).setting("cleanup.policy", "compact")))
+            .build();
+
+    try (EmbeddedDeployment kafka = kept.deploy(second)) {
+      assertThat(ExistingCluster.of(kafka.clientSettings()).read().spec().kafka().topics())
+          .isEqualTo(second.kafka().topics());
     }
   }
 }

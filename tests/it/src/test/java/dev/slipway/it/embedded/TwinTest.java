@@ -2,12 +2,18 @@ package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.portForward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -179,6 +185,92 @@ class TwinTest {
               "topic late: only in the cluster");
       Until.met(() -> existing.differencesFrom(read.spec()).equals(differences));
     }
+  }
+
+  @Test
+  void copiesRecordsAndNotOffsets() throws Exception {
+    try (EmbeddedDeployment production =
+            cluster("gaps")
+                .kraft()
+                .kafka(kafka -> kafka.brokers(1).topic("payments", topic -> topic.partitions(2)))
+                .deployTo(target);
+        KafkaProducer<String, String> producer =
+            Clients.producer(production.bootstrapServers(), Map.of("transactional.id", "till"))) {
+      producer.initTransactions();
+      for (int number = 0; number < 40; number++) {
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("payments", number < 2 ? 0 : 1, "key", "value")).get();
+        if (number < 30) {
+          producer.commitTransaction();
+        } else {
+          producer.abortTransaction();
+        }
+      }
+      ExistingCluster existing = ExistingCluster.of(production.clientSettings());
+
+      assertThat(existing.copyRecords(production, 1_000, "payments")).isEqualTo(30);
+      assertThat(existing.copyRecords(production, 20, "payments")).isEqualTo(20);
+    }
+  }
+
+  @Test
+  void keepsOpenResourcesAndPlaintextListener() throws Exception {
+    ClusterSpec original =
+        cluster("open")
+            .kraft()
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(1)
+                        .topic("clicks")
+                        .topic("orders")
+                        .setting("allow.everyone.if.no.acl.found", "true"))
+            .expose(portForward())
+            .secured(
+                security ->
+                    security
+                        .plaintext("client", "old clients")
+                        .user("anonymous", user -> user.authentication(Authentication.NONE))
+                        .user("billing", user -> user.produce("orders")))
+            .build();
+    try (EmbeddedDeployment twin = Twin.of(original).deployTo(target);
+        Admin billing = Admin.create(twin.clientSettingsAs("billing"))) {
+      twin.verify().orThrow();
+      ClusterDescription read =
+          ExistingCluster.of(Map.of("bootstrap.servers", twin.bootstrapServers("client"))).read();
+
+      assertThat(billing.listTopics().names().get()).contains("clicks", "orders");
+      assertThat(read.spec().kafka().topics())
+          .extracting(TopicSpec::name)
+          .containsExactly("clicks");
+      assertThat(read.spec().kafka().settings())
+          .containsEntry("allow.everyone.if.no.acl.found", "true");
+      assertThat(
+              Planner.problems(
+                  Twin.of(read.spec()).spec(), KubernetesFacts.builder().clusterId("any").build()))
+          .anyMatch(
+              problem ->
+                  problem.code() == ProblemCode.ORIGIN_DIFFERS
+                      && problem.value().endsWith("if they exist: orders"));
+    }
+  }
+
+  @Test
+  void namesJaasSettingWithoutItsValue() {
+    ExistingCluster existing =
+        ExistingCluster.of(
+            Map.of(
+                "bootstrap.servers",
+                "127.0.0.1:1",
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.jaas.config",
+                "Module required hunter2"));
+
+    assertThatThrownBy(existing::read)
+        .hasMessageContaining("sasl.jaas.config can't be parsed")
+        .hasMessageNotContaining("hunter2")
+        .hasNoCause();
   }
 
   /** Tests the extension with the twin of a specification for Kubernetes. */

@@ -49,6 +49,7 @@ import javax.tools.ToolProvider;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Order;
@@ -387,6 +388,68 @@ class TakeoverClusterTest {
       assertRefused(release::rollBack, "the way back is closed");
       assertThat(release.finish()).isEmpty();
       clients.assertUndisturbed("takeover");
+      clients.check();
+    }
+  }
+
+  @Test
+  @Repeat
+  void takesOverPlaintextClientsAclsAndUnevenReplicas() throws Exception {
+    String superUsers = "User:ANONYMOUS;User:inter_broker_user;User:controller_user";
+    ChartStandIn chart =
+        chart("common", 32)
+            .version("4.3.1")
+            .controllers(1)
+            .brokers(2)
+            .plaintextClients()
+            .external(External.NODE_PORT)
+            .setting(
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+            .setting("super.users", superUsers)
+            .setting("allow.everyone.if.no.acl.found", "false")
+            .variable("KAFKA_CFG_UNCLEAN_LEADER_ELECTION_ENABLE", "true")
+            .install();
+    BitnamiRelease release = release(chart);
+    try (ReleaseClients clients = new ReleaseClients(real.client(), chart);
+        Admin admin = clients.admin()) {
+
+      admin.createTopics(List.of(new NewTopic("uneven", 2, (short) 2))).all().get();
+      admin
+          .alterPartitionReassignments(
+              Map.of(
+                  new TopicPartition("uneven", 1),
+                  Optional.of(new NewPartitionReassignment(List.of(100)))))
+          .all()
+          .get();
+      Until.met(() -> release.inspect().omissions().toString().contains("none is stated: uneven"));
+      ClusterSpec spec = described(release);
+      assertThat(spec.kafka().settings()).containsEntry("super.users", superUsers);
+      assertThat(spec.toString()).doesNotContain("unclean");
+      assertThat(release.diff(spec).toString())
+          .contains("must still be available: apache/kafka:4.3.1");
+      assertRefused(
+          () ->
+              release.takeOver(
+                  cluster(spec)
+                      .kafka(
+                          kafka -> kafka.topic("uneven", topic -> topic.partitions(2).replicas(1)))
+                      .build()),
+          "no fewer than any of its partitions has");
+
+      verify(release.takeOver(spec));
+      clients.assertUndisturbed("takeover");
+      assertThat(admin.describeTopics(List.of("uneven")).topicNameValues().values())
+          .allMatch(
+              topic ->
+                  topic
+                          .toCompletionStage()
+                          .toCompletableFuture()
+                          .join()
+                          .partitions()
+                          .get(0)
+                          .replicas()
+                          .size()
+                      == 2);
       clients.check();
     }
   }

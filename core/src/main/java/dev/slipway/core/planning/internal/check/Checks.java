@@ -1,11 +1,16 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.model.OriginSpec;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.planning.internal.address.ListenerPlanner;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.quorum.Quorum;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.Severity;
 import java.util.List;
 
 /** Runs all checks of a specification. */
@@ -54,5 +59,15 @@ public final class Checks {
     ExposedPortChecks.run(inputs, problems);
     NetworkPolicyChecks.run(inputs, listeners, problems);
     FeatureChecks.run(inputs, problems);
+    for (String omission : inputs.spec().origin().map(OriginSpec::omissions).orElse(List.of())) {
+      problems.add(
+          new Problem(
+              ProblemCode.ORIGIN_DIFFERS,
+              Severity.WARNING,
+              "origin.omissions",
+              PrintableText.escaped(omission),
+              "clients see the same as in the original",
+              "add it to the specification, if a test depends on it"));
+    }
   }
 }

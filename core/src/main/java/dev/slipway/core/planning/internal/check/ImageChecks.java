@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.MonitoringSpec;
@@ -11,7 +12,6 @@ import dev.slipway.core.planning.internal.input.OfficialImages;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.TextSyntax;
-import dev.slipway.core.planning.internal.input.Version;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.Optional;
 

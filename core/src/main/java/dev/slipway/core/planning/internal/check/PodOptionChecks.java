@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.MountSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.ResourcesSpec;
@@ -9,7 +10,6 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.TextSyntax;
-import dev.slipway.core.planning.internal.input.Version;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.ExposureNeeds;
@@ -18,7 +19,6 @@ import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.SecurityStage;
-import dev.slipway.core.planning.internal.input.Version;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -28,7 +29,7 @@ public final class SecuritySettingChecks {
   private static final String STANDARD_AUTHORIZER =
       "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
   private static final String SUPER_USERS = "super.users";
-  private static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
+  private static final String ALLOW_EVERYONE = SharedPermissions.ALLOW_EVERYONE;
   // The principal of clients without authentication, such as those of all listeners of Slipway.
   private static final String BROKER_PRINCIPAL = "User:ANONYMOUS";
   private static final String FOUR_LETTER_WORDS = "4lw.commands.whitelist";
@@ -54,6 +55,13 @@ public final class SecuritySettingChecks {
     SecuritySettingChecks checks = new SecuritySettingChecks(inputs, problems);
     if (inputs.security().isEmpty()) {
       checks.authorizer();
+    } else if (SharedPermissions.isOpen(inputs.spec())) {
+      problems.warning(
+          ProblemCode.OPEN_WITHOUT_ACLS,
+          "kafka.settings[" + ALLOW_EVERYONE + "]",
+          "true",
+          "false, since each user may do everything with a resource that has no ACL",
+          "leave it out, unless this is a twin of such a cluster");
     }
     checks.connections();
     checks.autoJoin();

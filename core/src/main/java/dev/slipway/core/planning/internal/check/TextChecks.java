@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.HostSource;
 import dev.slipway.core.model.SpecText;
 import dev.slipway.core.model.TextFormat;
@@ -9,7 +10,6 @@ import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.planning.internal.input.ResourceNames;
 import dev.slipway.core.planning.internal.input.TextSyntax;
-import dev.slipway.core.planning.internal.input.Version;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
-import dev.slipway.core.planning.internal.input.Version;
 import dev.slipway.core.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.slipway.core.planning.internal.input;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.LoopbackFacts;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;

@@ -38,9 +38,7 @@ public final class SecuritySettings {
   private static final Pattern OF_CERTIFICATES =
       Pattern.compile(OF_LISTENER + "ssl\\.(key|trust|engine\\.).*");
   private static final Pattern OF_PERMISSIONS =
-      Pattern.compile(
-          OF_LISTENER
-              + "(authorizer\\.class\\.name|super\\.users|allow\\.everyone\\.if\\.no\\.acl\\.found)");
+      Pattern.compile(OF_LISTENER + "(authorizer\\.class\\.name|super\\.users)");
   private static final Pattern OF_ZOOKEEPER =
       Pattern.compile("zookeeper\\.(clientCnxnSocket|ssl\\.(client|key|trust).*)");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.slipway.core.facts.PortRange;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.plan.Endpoint;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -26,17 +26,16 @@ import org.apache.kafka.common.config.ConfigResource;
 public record TopicSpecs(Admin admin, Responses responses, Omissions omissions) {
   private static final int TOPICS_IN_REQUEST = 500;
 
+  /** Checks whether Kafka or Slipway creates a topic for itself. */
+  public static boolean isInternal(String name) {
+    return name.equals(ClusterPlan.PROBE_TOPIC)
+        || name.matches(
+            "__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata|cluster_metadata)");
+  }
+
   /** Reads these topics, without those of Kafka and of Slipway. */
   public List<TopicSpec> read(Set<String> listed) {
-    List<String> names =
-        listed.stream()
-            .filter(
-                name ->
-                    !name.equals(ClusterPlan.PROBE_TOPIC)
-                        && !name.equals("__remote_log_metadata")
-                        && !name.equals("__share_group_state"))
-            .sorted()
-            .toList();
+    List<String> names = listed.stream().filter(name -> !isInternal(name)).sorted().toList();
     KafkaFuture<Map<TopicPartition, PartitionReassignment>> requested =
         admin.listPartitionReassignments().reassignments();
     List<Batch> batches = new ArrayList<>();
@@ -106,16 +105,15 @@ public record TopicSpecs(Admin admin, Responses responses, Omissions omissions) 
                         .map(move -> move.replicas().size() - move.removingReplicas().size())
                         .orElse(partition.replicas().size()))
             .summaryStatistics();
-    if (replicas.getMin() != replicas.getMax()) {
-      omissions.add(
-          "partitions have different numbers of replicas, of which the lowest is taken",
-          topic.name());
-    }
     TopicSpec.Builder spec =
-        TopicSpec.builder()
-            .name(topic.name())
-            .partitions(topic.partitions().size())
-            .replicas(replicas.getMin());
+        TopicSpec.builder().name(topic.name()).partitions(topic.partitions().size());
+    if (replicas.getMin() == replicas.getMax()) {
+      spec.replicas(replicas.getMin());
+    } else {
+      // A deployment would remove replicas of partitions that have more than a stated number.
+      omissions.note(
+          "partitions have different numbers of replicas, so none is stated", topic.name());
+    }
     new TreeMap<>(
             responses
                 .optional(

@@ -1,58 +1,55 @@
 package dev.slipway.verify.internal.source;
 
-import static dev.slipway.verify.internal.source.Literals.entries;
-import static dev.slipway.verify.internal.source.Literals.literal;
-
-import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.ExistingZooKeeper;
-import dev.slipway.core.model.KafkaSpec;
-import dev.slipway.core.model.KraftSpec;
-import dev.slipway.core.model.ListenerSecuritySpec;
-import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.Cpu;
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.model.QuotaSpec;
-import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.core.model.TopicSpec;
-import dev.slipway.core.model.UserSpec;
-import dev.slipway.core.model.ZooKeeperSpec;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Prints a specification of {@code ClusterReader} as Java source. Long parts go into nested
- * classes, since the code of a method and the constants of a class are limited. An instance is for
- * one run.
+ * Prints a specification as Java source, with a call of a builder for each attribute that hasn't
+ * its default. Long parts go into nested classes, since the code of a method and the constants of a
+ * class are limited. An instance is for one run.
  */
 public final class JavaSource {
   private static final int MOST_LINES = 200;
+  private static final int WIDTH = 100;
   private static final Pattern CLASS_NAME =
       Pattern.compile("(?:([a-z][\\w]*(?:\\.[a-z][\\w]*)*)\\.)?([A-Z]\\w*)");
 
   private final ClusterSpec spec;
-  private final Map<String, String> exposures;
+  private final Function<ExposureSpec, String> exposures;
   private final List<String> nestedClasses = new ArrayList<>();
-  private final Set<String> types = new TreeSet<>(Set.of("ClusterSpec"));
-
-  /** Creates the source of a specification without external listeners. */
-  public JavaSource(ClusterSpec spec) {
-    this(spec, Map.of());
-  }
+  private final Set<String> imports = new TreeSet<>();
 
   /**
-   * Creates the source of a specification.
+   * Creates the source of a specification without a mesh.
    *
-   * @param exposures the call of a method of {@code Exposures} for each external listener, by its
-   *     name
+   * @param exposures returns the call of a method of {@code Exposures} for an exposure
    */
-  public JavaSource(ClusterSpec spec, Map<String, String> exposures) {
+  public JavaSource(ClusterSpec spec, Function<ExposureSpec, String> exposures) {
     this.spec = spec;
     this.exposures = exposures;
   }
@@ -65,221 +62,185 @@ public final class JavaSource {
               + PrintableText.of(className)
               + " (expected: one such as com.example.Production)");
     }
-    String calls =
-        quorum()
-            + "\n.kafka("
-            + lambda("KafkaSpec", "kafka", kafka())
-            + ")"
-            + listeners()
-            + namespaces()
-            + spec.security()
-                .map(
-                    security ->
-                        "\n.secured("
-                            + lambda("SecuritySpec", "security", security(security))
-                            + ")")
-                .orElse("")
-            + "\n.build();";
+    String method =
+        "public static ClusterSpec spec() {\n"
+            + ("return " + expression(spec) + ";").indent(2)
+            + "}";
     return (name.group(1) == null ? "" : "package " + name.group(1) + ";\n\n")
-        + "import static dev.slipway.dsl.Slipway.cluster;\n"
-        + (spec.quorum() instanceof ExistingZooKeeper
-            ? "import static dev.slipway.dsl.Slipway.existing;\n"
-            : "")
-        + types.stream()
-            .map(type -> "import dev.slipway.core.model." + type + ";\n")
-            .collect(
-                Collectors.joining(
-                    "",
-                    "\n",
-                    exposures.isEmpty() ? "\n" : "import dev.slipway.exposure.Exposures;\n\n"))
-        + "public final class "
+        + imports.stream().map(type -> "import " + type + ";\n").collect(Collectors.joining())
+        + "\npublic final class "
         + name.group(2)
         + " {\n"
-        + ("public static ClusterSpec spec() {\n"
-                + ("return cluster(" + literal(spec.name()) + ")\n" + calls.indent(4)).indent(2)
-                + "}")
-            .indent(2)
+        + method.indent(2)
         + nestedClasses.stream()
             .map(nested -> "\n" + nested.indent(2))
             .collect(Collectors.joining())
         + "}\n";
   }
 
-  private String quorum() {
-    if (spec.quorum() instanceof ExistingZooKeeper zookeeper) {
-      return ".zookeeper(existing("
-          + literal(zookeeper.connect())
-          + ", "
-          + literal(zookeeper.chroot())
-          + "))";
+  private String expression(Object value) {
+    if (value instanceof String text) {
+      return Literals.literal(text);
+    } else if (value instanceof Integer || value instanceof Boolean) {
+      return value.toString();
+    } else if (value instanceof Enum<?> constant) {
+      return type(constant.getDeclaringClass()) + "." + constant.name();
+    } else if (value instanceof DataSize || value instanceof Cpu) {
+      return type(value.getClass()) + ".of(" + expression(value.toString()) + ")";
+    } else if (value instanceof Duration) {
+      return type(Duration.class) + ".parse(" + expression(value.toString()) + ")";
+    } else if (value instanceof Optional<?> optional) {
+      return type(Optional.class)
+          + optional.map(one -> ".of(" + expression(one) + ")").orElse(".empty()");
+    } else if (value instanceof OptionalInt number) {
+      return type(OptionalInt.class)
+          + (number.isPresent() ? ".of(" + number.getAsInt() + ")" : ".empty()");
+    } else if (value instanceof List<?> list) {
+      return type(List.class) + ".of" + arguments(list.stream());
+    } else if (value instanceof ExposureSpec exposure) {
+      imports.add("dev.slipway.exposure.Exposures");
+      return "Exposures." + exposures.apply(exposure);
+    } else if (value instanceof Record) {
+      return "new "
+          + type(value.getClass())
+          + arguments(
+              Stream.of(value.getClass().getRecordComponents())
+                  .map(RecordComponent::getAccessor)
+                  .map(accessor -> read(accessor, value)));
     }
-    if (spec.quorum() instanceof ZooKeeperSpec servers) {
-      List<String> calls =
-          new ArrayList<>(
-              List.of(
-                  "servers(" + servers.servers() + ")",
-                  "version(" + literal(servers.version()) + ")"));
-      if (!servers.chroot().isEmpty()) {
-        calls.add("chroot(" + literal(servers.chroot()) + ")");
-      }
-      calls.addAll(new NodeSource(types).of(servers));
-      return ".zookeeper(" + lambda("ZooKeeperSpec", "zookeeper", calls) + ")";
-    }
-    if (spec.quorum() instanceof KraftSpec kraft) {
-      List<String> calls = new ArrayList<>(List.of("controllers(" + kraft.controllers() + ")"));
-      calls.addAll(new NodeSource(types).of(kraft));
-      return ".kraft("
-          + (calls.size() == 1 ? kraft.controllers() : lambda("KraftSpec", "kraft", calls))
-          + ")";
-    }
-    return ".kraft()";
+    return type(declared(value))
+        + ".builder()\n"
+        + ("." + String.join("\n.", calls(value)) + "\n.build()").indent(4).stripTrailing();
   }
 
-  private String listeners() {
-    return spec.listeners().stream()
-        .map(
-            listener ->
-                "\n.listener(listener -> listener.name("
-                    + literal(listener.name())
-                    + ")"
-                    + (listener.port().isPresent()
-                        ? ".port(" + listener.port().getAsInt() + ")"
-                        : "")
-                    + ".exposure(Exposures."
-                    + exposures.get(listener.name())
-                    + "))")
-        .collect(Collectors.joining());
+  private String arguments(Stream<?> values) {
+    return values.map(this::expression).collect(Collectors.joining(", ", "(", ")"));
   }
 
-  private String namespaces() {
-    NamespacesSpec namespaces = spec.namespaces();
-    return namespaces.existing()
-        ? "\n.inExistingNamespaces("
-            + literal(namespaces.zookeeper())
-            + ", "
-            + literal(namespaces.kafka())
-            + ")"
-        : "";
+  private String type(Class<?> type) {
+    imports.add(type.getNestHost().getName());
+    return type.getCanonicalName().substring(type.getPackageName().length() + 1);
   }
 
-  private List<String> kafka() {
-    KafkaSpec kafka = spec.kafka();
-    List<String> calls =
-        new ArrayList<>(
-            List.of(
-                "brokers(" + kafka.brokers() + ")", "version(" + literal(kafka.version()) + ")"));
-    if (kafka.clientPort() != KafkaSpec.DEFAULT_CLIENT_PORT) {
-      calls.add("clientPort(" + kafka.clientPort() + ")");
-    }
-    if (kafka.internalPort() != KafkaSpec.DEFAULT_INTERNAL_PORT) {
-      calls.add("internalPort(" + kafka.internalPort() + ")");
-    }
-    kafka.rackLabel().ifPresent(label -> calls.add("rackLabel(" + literal(label) + ")"));
-    kafka.sasl().ifPresent(sasl -> calls.add(new NodeSource(types).of(sasl)));
-    calls.addAll(new NodeSource(types).of(kafka));
-    for (TopicSpec topic : kafka.topics()) {
-      List<String> options = new ArrayList<>(List.of("partitions(" + topic.partitions() + ")"));
-      topic.replicas().ifPresent(replicas -> options.add("replicas(" + replicas + ")"));
-      options.addAll(entries("setting", topic.settings()));
-      calls.add("topic(" + literal(topic.name()) + ", " + chain("topic", options) + ")");
-    }
-    return calls;
+  /** Returns the handwritten class of a value, which its generated class extends. */
+  private static Class<?> declared(Object value) {
+    return Objects.requireNonNull(value.getClass().getSuperclass());
   }
 
-  private List<String> security(SecuritySpec security) {
+  private static Optional<Class<?>> builder(Object value) {
+    return Stream.of(declared(value).getDeclaredClasses())
+        .filter(type -> type.getSimpleName().equals("Builder"))
+        .findAny();
+  }
+
+  /** Returns the calls with which a new builder builds a value. */
+  private List<String> calls(Object value) {
+    List<Method> methods = List.of(builder(value).orElseThrow().getMethods());
     List<String> calls = new ArrayList<>();
-    for (ListenerSecuritySpec listener : security.listeners()) {
-      listener
-          .plaintext()
-          .ifPresent(
-              reason ->
-                  calls.add(
-                      "plaintext(" + literal(listener.name()) + ", " + literal(reason) + ")"));
-      listener
-          .authentication()
-          .ifPresent(
-              way ->
-                  calls.add("listener(" + literal(listener.name()) + ", " + constant(way) + ")"));
-    }
-    for (UserSpec user : security.users()) {
-      List<String> options = new ArrayList<>(user.admin() ? List.of("admin(true)") : List.of());
-      user.authentication().ifPresent(way -> options.add("authentication(" + constant(way) + ")"));
-      user.acls().forEach(acl -> options.add(acl(acl)));
-      calls.add("user(" + literal(user.name()) + ", " + lambda("UserSpec", "user", options) + ")");
-    }
-    security.acls().forEach(acl -> calls.add(acl(acl)));
-    for (QuotaSpec quota : security.quotas()) {
-      List<String> options = new ArrayList<>();
-      quota.user().ifPresent(user -> options.add("user(" + entity(user) + ")"));
-      quota.clientId().ifPresent(id -> options.add("clientId(" + entity(id) + ")"));
-      quota.ip().ifPresent(address -> options.add("ip(" + entity(address) + ")"));
-      options.addAll(entries("limit", quota.limits()));
-      calls.add("quota(" + chain("quota", options) + ")");
+    for (Field field : value.getClass().getDeclaredFields()) {
+      Optional<Method> accessor =
+          Stream.of(declared(value).getMethods())
+              .filter(
+                  method ->
+                      method.getName().equals(field.getName()) && method.getParameterCount() == 0)
+              .findAny();
+      if (accessor.isEmpty()
+          || Modifier.isStatic(field.getModifiers())
+          || Modifier.isTransient(field.getModifiers())) {
+        continue;
+      }
+      String name = field.getName();
+      Object content = read(accessor.get(), value);
+      if (content instanceof Map<?, ?> map) {
+        new TreeMap<>(map)
+            .forEach(
+                (key, entry) ->
+                    calls.add(singular(name, methods) + arguments(Stream.of(key, entry))));
+      } else if (content instanceof List<?> list) {
+        list.forEach(item -> calls.add(call(singular(name, methods), item, methods)));
+      } else if (content instanceof Optional<?> optional) {
+        optional.ifPresent(one -> calls.add(call(name, one, methods)));
+      } else if (content instanceof OptionalInt number) {
+        number.ifPresent(one -> calls.add(call(name, one, methods)));
+      } else if (name.equals("version") || !hasDefault(accessor.get(), value)) {
+        // The default version changes with Slipway.
+        calls.add(call(name, content, methods));
+      }
     }
     return calls;
   }
 
-  private String acl(AclSpec acl) {
-    List<String> options = new ArrayList<>();
-    String method =
-        switch (acl.resource()) {
-          case TOPIC -> "topic";
-          case GROUP -> "group";
-          case TRANSACTIONAL_ID -> "transactionalId";
-          default -> "";
-        };
-    if (acl.resource() == AclSpec.Resource.CLUSTER && !acl.prefixed()) {
-      options.add("cluster()");
-    } else if (!method.isEmpty()
-        && (acl.prefixed() || acl.name().equals("*") || !acl.name().endsWith("*"))) {
-      options.add(method + "(" + literal(acl.name() + (acl.prefixed() ? "*" : "")) + ")");
-    } else {
-      options.add(
-          "resource("
-              + constant(acl.resource())
-              + ").name("
-              + literal(acl.name())
-              + ").prefixed("
-              + acl.prefixed()
-              + ")");
+  /** Returns the name of the method that adds one element to a list or a map. */
+  private static String singular(String name, List<Method> methods) {
+    return Stream.of(name.replaceFirst("ies$", "y"), name.replaceFirst("s$", ""))
+        .filter(
+            one ->
+                !one.equals(name)
+                    && methods.stream().anyMatch(method -> method.getName().equals(one)))
+        .findFirst()
+        .orElse(name);
+  }
+
+  /** Returns the shortest call that passes a value to a builder. */
+  private String call(String name, Object value, List<Method> methods) {
+    for (Method method : methods) {
+      List<Class<?>> parameters = List.of(method.getParameterTypes());
+      if (parameters.equals(List.of(String.class))
+          && method.getName().equals(name)
+          && (value instanceof DataSize || value instanceof Cpu)) {
+        return name + arguments(Stream.of(value.toString()));
+      }
+      if (parameters.contains(Consumer.class)
+          && builder(value).filter(type -> configures(method, type)).isPresent()
+          && (method.getName().equals(name) || name.equals("quorum"))) {
+        List<String> calls = calls(value);
+        // The first attribute of a topic, a user or a listener is its name.
+        String first =
+            parameters.size() == 1 ? "" : calls.remove(0).replaceFirst("^name\\((.*)\\)$", "$1, ");
+        return method.getName()
+            + "("
+            + first
+            + lambda(declared(value), method.getName(), calls)
+            + ")";
+      }
     }
-    operations("allow", acl.allows()).ifPresent(options::add);
-    operations("deny", acl.denies()).ifPresent(options::add);
-    acl.host().ifPresent(host -> options.add("host(" + literal(host) + ")"));
-    return "acl(" + chain("acl", options) + ")";
+    return name + arguments(Stream.of(value));
   }
 
-  private Optional<String> operations(String method, List<AclSpec.Operation> operations) {
-    return operations.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            operations.stream()
-                .map(this::constant)
-                .collect(Collectors.joining(", ", method + "(", ")")));
+  private static boolean configures(Method method, Class<?> builder) {
+    return method.getGenericParameterTypes()[method.getParameterCount() - 1]
+            instanceof ParameterizedType consumer
+        && consumer.getActualTypeArguments()[0].getTypeName().endsWith(builder.getName());
   }
 
-  private String constant(Enum<?> constant) {
-    Class<?> type = constant.getDeclaringClass();
-    types.add(type.getCanonicalName().substring(type.getPackageName().length() + 1));
-    return type.getSimpleName() + "." + constant.name();
-  }
-
-  private String entity(String name) {
-    if (!name.equals(QuotaSpec.DEFAULT)) {
-      return literal(name);
+  private static Object read(Method accessor, Object value) {
+    try {
+      return Objects.requireNonNull(accessor.invoke(value));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(accessor + " can't be read", e);
     }
-    types.add("QuotaSpec");
-    return "QuotaSpec.DEFAULT";
   }
 
-  private static String chain(String builder, List<String> calls) {
-    return builder + " -> " + builder + "." + String.join(".", calls);
+  /** Checks whether an attribute has the value that its handwritten accessor returns. */
+  private static boolean hasDefault(Method accessor, Object value) {
+    Class<?> owner = accessor.getDeclaringClass();
+    try {
+      return !Modifier.isAbstract(accessor.getModifiers())
+          && read(accessor, value)
+              .equals(
+                  MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+                      .unreflectSpecial(accessor, owner)
+                      .invoke(value));
+    } catch (Throwable e) {
+      throw new IllegalStateException("the default of " + accessor + " can't be read", e);
+    }
   }
 
-  /** Returns a lambda with a statement for each call of a builder. */
-  private String lambda(String type, String builder, List<String> calls) {
-    if (calls.isEmpty()) {
-      return builder + " -> {}";
+  /** Returns a lambda with these calls of a builder: one line, or a statement for each. */
+  private String lambda(Class<?> type, String builder, List<String> calls) {
+    String chain = builder + "." + String.join(".", calls);
+    if (calls.isEmpty() || (chain.length() <= WIDTH && !chain.contains("\n"))) {
+      return builder + " -> " + (calls.isEmpty() ? "{}" : chain);
     }
     List<String> parts = new ArrayList<>();
     StringBuilder part = new StringBuilder();
@@ -304,15 +265,14 @@ public final class JavaSource {
   }
 
   /** Moves statements into a nested class, and returns the statement that calls them. */
-  private String nested(String type, String builder, String statements) {
-    types.add(type);
+  private String nested(Class<?> type, String builder, String statements) {
     String name = "Part" + (nestedClasses.size() + 1);
     nestedClasses.add(
         "private static final class "
             + name
             + " {\n"
             + ("static void addTo("
-                    + type
+                    + type(type)
                     + ".Builder "
                     + builder
                     + ") {\n"

@@ -8,8 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -189,15 +192,28 @@ public final class NodeProcess implements AutoCloseable {
     return request("place-replicas", bootstrapServers, timeout, ReplicaList.fields(partitions));
   }
 
-  /**
-   * Removes {@code min.insync.replicas} from the settings of these topics, so that the value of the
-   * brokers applies.
-   */
-  public CompletableFuture<@Nullable Void> removeMinimums(
-      String bootstrapServers, Collection<String> topics, Duration timeout) {
-    return topics.isEmpty()
+  /** Deletes settings of topics, which are given by the names of the topics. */
+  public CompletableFuture<@Nullable Void> deleteTopicSettings(
+      String bootstrapServers, Map<String, Set<String>> settings, Duration timeout) {
+    List<String> fields = new ArrayList<>();
+    settings.forEach((topic, names) -> names.forEach(name -> fields.addAll(List.of(topic, name))));
+    return fields.isEmpty()
         ? CompletableFuture.completedFuture(null)
-        : request("remove-minimums", bootstrapServers, timeout, topics);
+        : request("delete-topic-settings", bootstrapServers, timeout, fields);
+  }
+
+  /**
+   * Creates the topics of a {@link TopicsFile}, and changes those that exist.
+   *
+   * @param withReplicas the topics whose specification has a number of replicas
+   */
+  public CompletableFuture<@Nullable Void> ensureTopics(
+      String bootstrapServers, Path topicsFile, List<String> withReplicas, Duration timeout) {
+    return request(
+        "ensure-topics",
+        bootstrapServers,
+        timeout,
+        Stream.concat(Stream.of(topicsFile.toString()), withReplicas.stream()).toList());
   }
 
   /** Creates the topics of a {@link TopicsFile}. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.embedded.OtherJvm;
 import dev.slipway.embedded.TestBundle;
 import dev.slipway.embedded.internal.folder.UserTempFolder;
 import dev.slipway.embedded.internal.process.TestCluster;
-import dev.slipway.embedded.internal.process.TopicsFile;
 import dev.slipway.testing.Repeat;
 import java.io.IOException;
 import java.net.URL;
@@ -240,7 +240,7 @@ class ServerBundleTest {
         assertThat(other.line()).isEqualTo(bundle.classPath().toString());
       }
 
-      cluster.createTopics(new TopicsFile.Topic("orders", 1, 1, Map.of()));
+      cluster.createTopics(new TopicPlan("orders", 1, 1, true, Map.of()));
       assertThat(cluster.failures).isEmpty();
     }
     try (TestCluster next =

@@ -3,6 +3,7 @@ package dev.slipway.embedded.internal.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.embedded.FourLetterWord;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import dev.slipway.testing.Repeat;
@@ -38,8 +39,8 @@ class ClusterTest {
           layout, Duration.ofNanos(System.nanoTime() - begin).toMillis());
       cluster.awaitQuorum();
       cluster.createTopics(
-          new TopicsFile.Topic("orders", 6, 3, Map.of("cleanup.policy", "compact")),
-          new TopicsFile.Topic("audit", 1, 3, Map.of()));
+          new TopicPlan("orders", 6, 3, true, Map.of("cleanup.policy", "compact")),
+          new TopicPlan("audit", 1, 3, true, Map.of()));
       System.out.printf(
           "3 + 3, %s: topics after %d ms%n",
           layout, Duration.ofNanos(System.nanoTime() - begin).toMillis());
@@ -89,13 +90,13 @@ class ClusterTest {
   @Repeat
   void restartsWithExistingData(@TempDir Path temp) throws Exception {
     Path data = temp.resolve("data");
-    TopicsFile.Topic topic = new TopicsFile.Topic("kept", 3, 1, Map.of("retention.ms", "100000"));
+    TopicPlan topic = new TopicPlan("kept", 3, 1, true, Map.of("retention.ms", "100000"));
     for (int run = 0; run < 2; run++) {
       try (TestCluster cluster =
           TestCluster.prepare(ClusterDirectory.at(data), TestCluster.Layout.ONE_JVM, 1, 1, "")
               .up()) {
         cluster.createTopics(topic);
-        assertThatThrownBy(() -> cluster.createTopics(new TopicsFile.Topic("kept", 4, 1, Map.of())))
+        assertThatThrownBy(() -> cluster.createTopics(new TopicPlan("kept", 4, 1, true, Map.of())))
             .hasMessageContaining("topic 'kept' exists with 3 partitions (expected: 4)");
         cluster.stop("kafka-0");
         cluster.stop("zk-0");

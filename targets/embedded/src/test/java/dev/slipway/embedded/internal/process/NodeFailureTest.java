@@ -3,6 +3,7 @@ package dev.slipway.embedded.internal.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.embedded.FourLetterWord;
 import dev.slipway.embedded.TestBundle;
 import dev.slipway.embedded.Until;
@@ -142,7 +143,7 @@ class NodeFailureTest {
     try (TestCluster cluster = TestCluster.prepare(temp, TestCluster.Layout.ONE_JVM, 1, 1).up()) {
       FileTree.delete(cluster.config("kafka-0").resolveSibling("data"));
 
-      Future<?> creation = cluster.beginTopics(new TopicsFile.Topic("nowhere", 1, 1, Map.of()));
+      Future<?> creation = cluster.beginTopics(new TopicPlan("nowhere", 1, 1, true, Map.of()));
       Until.met(() -> !cluster.failures.isEmpty());
       // The creation would wait for the topic's leader.
       creation.cancel(true);

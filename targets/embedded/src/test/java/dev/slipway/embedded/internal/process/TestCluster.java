@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.embedded.FourLetterWord;
 import dev.slipway.embedded.TestBundle;
 import dev.slipway.embedded.Until;
@@ -207,11 +208,11 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  public void createTopics(TopicsFile.Topic... topics) throws Exception {
+  public void createTopics(TopicPlan... topics) throws Exception {
     get(beginTopics(topics));
   }
 
-  Future<?> beginTopics(TopicsFile.Topic... topics) throws IOException {
+  Future<?> beginTopics(TopicPlan... topics) throws IOException {
     Path file = folder.path().resolve("topics.tsv");
     TopicsFile.write(file, List.of(topics));
     return anyBrokerHost().createTopics(addresses("kafka-"), file, LIMIT);

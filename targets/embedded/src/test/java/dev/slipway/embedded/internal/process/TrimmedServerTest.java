@@ -2,6 +2,7 @@ package dev.slipway.embedded.internal.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.embedded.internal.port.PortReservations;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +47,8 @@ class TrimmedServerTest {
           TestCluster.prepare(temp, TestCluster.Layout.ONE_JVM, 1, 1, settings).up()) {
         cluster.createTopics(
             CODECS.stream()
-                .map(codec -> new TopicsFile.Topic(codec, 1, 1, Map.of("compression.type", codec)))
-                .toArray(TopicsFile.Topic[]::new));
+                .map(codec -> new TopicPlan(codec, 1, 1, true, Map.of("compression.type", codec)))
+                .toArray(TopicPlan[]::new));
         Map<String, Object> client = new HashMap<>();
         client.put("bootstrap.servers", "127.0.0.1:" + secure);
         client.put("security.protocol", "SASL_PLAINTEXT");

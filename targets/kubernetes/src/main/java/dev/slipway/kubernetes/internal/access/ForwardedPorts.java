@@ -1,41 +1,51 @@
 package dev.slipway.kubernetes.internal.access;
 
+import dev.slipway.core.plan.Allotment;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.EntrancePlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.forward.PortsInUseException;
+import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
-/** The ports of pods that are forwarded to this machine unchanged, each of them once. */
-final class ForwardedPorts implements AutoCloseable {
+/** The ports of pods and the listeners that are forwarded to this machine, each of them once. */
+public final class ForwardedPorts implements AutoCloseable {
   private final KubernetesClient client;
   private final String cluster;
   private final Map<PodPort, PlainForwarder> open = new HashMap<>();
+  private final Map<String, BrokerForwarder> listeners = new HashMap<>();
   private boolean closed;
 
-  ForwardedPorts(KubernetesClient client, String cluster) {
+  public ForwardedPorts(KubernetesClient client, String cluster) {
     this.client = client;
     this.cluster = cluster;
   }
 
   /** Forwards a free local port. */
-  Endpoint open(PodPort port, String namespace) {
+  public Endpoint open(PodPort port, String namespace) {
     return open(port, 0, namespace);
   }
 
   private synchronized Endpoint open(PodPort port, int local, String namespace) {
-    if (closed) {
-      throw new IllegalStateException("the deployment of " + cluster + " is closed");
-    }
+    requireOpen();
     return open.computeIfAbsent(
             port,
             unopened -> PlainForwarder.open(port, local, PortForwardDialer.of(client, namespace)))
@@ -84,6 +94,65 @@ final class ForwardedPorts implements AutoCloseable {
     return taken;
   }
 
+  /**
+   * The brokers behind a listener.
+   *
+   * @param pods returns the pod of a broker by its id, also of one that is added later
+   * @param usesTls checks whether the listener has TLS at present
+   * @param credentials returns the credentials of a user
+   */
+  public record Brokers(
+      ClusterPlan plan,
+      IntFunction<String> pods,
+      BooleanSupplier usesTls,
+      Function<String, Credentials> credentials) {}
+
+  /**
+   * Forwards a listener of each broker, and returns the local addresses.
+   *
+   * @param ports the local ports by broker id; free ones are taken for the others
+   * @throws PortsInUseException if some of these ports are in use
+   */
+  public synchronized List<Endpoint> open(
+      ListenerPlan listener, Brokers brokers, Map<Integer, Integer> ports) {
+    requireOpen();
+    IntFunction<PodPort> target = id -> new PodPort(brokers.pods().apply(id), listener.port());
+    return listeners
+        .computeIfAbsent(
+            listener.kafkaName(),
+            name ->
+                BrokerForwarder.open(
+                        name,
+                        listener.security(),
+                        brokers.plan().brokerIds().stream()
+                            .collect(Collectors.toMap(id -> id, target::apply)),
+                        ports,
+                        PortForwardDialer.of(
+                            client, PodNames.namespace(brokers.plan(), NodeRole.BROKER)))
+                    .withTls(brokers.usesTls(), brokers.credentials())
+                    .withAddedBrokers(target))
+        .door()
+        .brokers();
+  }
+
+  /** Returns the local ports that the user chose by number for a listener, by broker id. */
+  public static Map<Integer, Integer> namedPorts(ClusterPlan plan, ListenerPlan listener) {
+    Map<Integer, Integer> ports = new HashMap<>();
+    List<Allotment.Share> shares =
+        listener.forwarded() ? listener.allotment().orElseThrow().shares() : List.of();
+    for (int ordinal = 0; ordinal < shares.size(); ordinal++) {
+      int id = plan.brokers().get(ordinal).id();
+      shares.get(ordinal).port().ifPresent(port -> ports.put(id, port));
+    }
+    return ports;
+  }
+
+  private void requireOpen() {
+    if (closed) {
+      throw new IllegalStateException("the deployment of " + cluster + " is closed");
+    }
+  }
+
   static Problem taken(String place, int port) {
     return new Problem(
         ProblemCode.PORT_TAKEN,
@@ -100,5 +169,7 @@ final class ForwardedPorts implements AutoCloseable {
     closed = true;
     open.values().forEach(PlainForwarder::close);
     open.clear();
+    listeners.values().forEach(BrokerForwarder::close);
+    listeners.clear();
   }
 }

@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.access;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.plan.Advertised;
-import dev.slipway.core.plan.Allotment;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -29,7 +28,6 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
 import dev.slipway.kubernetes.internal.credential.SaslPasswords;
-import dev.slipway.kubernetes.internal.forward.BrokerForwarder;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.forward.PortsInUseException;
@@ -50,7 +48,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * Connects this JVM to the nodes of a cluster. Listeners for external clients are reached at their
@@ -62,7 +59,7 @@ public final class KubernetesAccess
 
   private final TargetContext target;
   private volatile ClusterPlan plan;
-  private final Map<String, BrokerForwarder> listeners = new HashMap<>();
+
   private final Map<Integer, PlainForwarder> servers = new HashMap<>();
 
   private final Map<Endpoint, PlainForwarder> existing = new HashMap<>();
@@ -362,10 +359,7 @@ public final class KubernetesAccess
           .map(AdvertisedAddresses.of(target.client(), plan, listener)::of)
           .toList();
     }
-    return listeners
-        .computeIfAbsent(listener.kafkaName(), unopened -> open(listener, Map.of()))
-        .door()
-        .brokers();
+    return open(listener, Map.of());
   }
 
   /**
@@ -379,10 +373,10 @@ public final class KubernetesAccess
   public synchronized void openNamedPorts() {
     List<Problem> taken = new ArrayList<>();
     for (ListenerPlan listener : plan.listeners()) {
-      Map<Integer, Integer> ports = namedPorts(listener);
+      Map<Integer, Integer> ports = ForwardedPorts.namedPorts(plan, listener);
       if (!ports.isEmpty()) {
         try {
-          listeners.put(listener.kafkaName(), open(listener, ports));
+          open(listener, ports);
         } catch (PortsInUseException e) {
           e.ports()
               .forEach(
@@ -403,33 +397,16 @@ public final class KubernetesAccess
     }
   }
 
-  /** Returns the local ports that the user chose by number, by broker id. */
-  private Map<Integer, Integer> namedPorts(ListenerPlan listener) {
-    Map<Integer, Integer> ports = new HashMap<>();
-    if (listener.forwarded()) {
-      List<Allotment.Share> shares = listener.allotment().orElseThrow().shares();
-      for (int broker = 0; broker < shares.size(); broker++) {
-        OptionalInt port = shares.get(broker).port();
-        if (port.isPresent()) {
-          ports.put(plan.brokers().get(broker).id(), port.getAsInt());
-        }
-      }
-    }
-    return ports;
-  }
-
-  private BrokerForwarder open(ListenerPlan listener, Map<Integer, Integer> ports) {
-    requireOpen();
-    Map<Integer, PodPort> targets = new HashMap<>();
-    plan.brokers()
-        .forEach(broker -> targets.put(broker.id(), new PodPort(broker.name(), listener.port())));
-    NodeLayout brokers = NodeLayout.of(plan.spec(), NodeRole.BROKER);
-    return BrokerForwarder.open(
-            listener.kafkaName(), listener.security(), targets, ports, dialer(NodeRole.BROKER))
-        .withTls(
+  private List<Endpoint> open(ListenerPlan listener, Map<Integer, Integer> ports) {
+    NodeLayout layout = NodeLayout.of(plan.spec(), NodeRole.BROKER);
+    return forwarded.open(
+        listener,
+        new ForwardedPorts.Brokers(
+            plan,
+            id -> layout.node(layout.ordinal(id)),
             () -> listenerAt(listener.port()).orElse(listener).security().encrypts(),
-            this::credentials)
-        .withAddedBrokers(id -> new PodPort(brokers.node(brokers.ordinal(id)), listener.port()));
+            this::credentials),
+        ports);
   }
 
   Dialer dialer(NodeRole role) {
@@ -445,12 +422,12 @@ public final class KubernetesAccess
   @Override
   public synchronized void close() {
     closed = true;
-    listeners.values().forEach(BrokerForwarder::close);
+
     servers.values().forEach(PlainForwarder::close);
 
     existing.values().forEach(PlainForwarder::close);
     forwarded.close();
-    listeners.clear();
+
     servers.clear();
 
     existing.clear();

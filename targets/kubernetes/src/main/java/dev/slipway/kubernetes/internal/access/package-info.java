@@ -7,7 +7,11 @@
  * interface can use it. Only listeners without TLS can be forwarded, because the forwarder has to
  * read the responses.
  */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.strimzi.*"})
 @NullMarked
 package dev.slipway.kubernetes.internal.access;
 
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

@@ -8,7 +8,7 @@ import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
-import dev.slipway.kubernetes.internal.pods.PodCreationFailure;
+import dev.slipway.kubernetes.internal.pods.PodFailure;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodLog;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
@@ -19,7 +19,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +30,6 @@ import java.util.Optional;
  * objects, the log of its server, and the quorum status of a running ZooKeeper server.
  */
 public final class NodeDiagnosis {
-  private static final int LINES = 20;
-  private static final int LINES_READ = 400;
-  private static final int WARNINGS = 3;
-
   private static final int FIRST_BYTES = 1024 * 1024;
 
   /**
@@ -67,23 +62,13 @@ public final class NodeDiagnosis {
       // The container may have restarted since, so the error can be in the former log.
       log = ends.getOrDefault(node, log);
     }
-    List<String> reasons = new ArrayList<>();
-    reasons.add(pod.flatMap(PodHealth::of).map(PodHealth::reason).orElse("its pod does not exist"));
-    LogErrorDiagnosis.in(log).map(LogErrorDiagnosis::toString).ifPresent(reasons::add);
-    if (pod.map(PodHealth::runs).orElse(false)) {
-      quorum(node).ifPresent(reasons::add);
-    }
-    warnings(node).stream()
-        .map(NodeDiagnosis::text)
-        .distinct()
-        .limit(WARNINGS)
-        .map(PodCreationFailure::explained)
-        .forEach(reasons::add);
-    return new NodeFailure(
+    return PodFailure.of(
         node,
-        String.join("; ", reasons),
+        pod,
+        log,
         "kubectl logs -n " + namespace + " " + node,
-        log.subList(Math.max(0, log.size() - LINES), log.size()));
+        pod.filter(PodHealth::runs).flatMap(running -> quorum(node)),
+        warnings(node));
   }
 
   /**
@@ -112,11 +97,6 @@ public final class NodeDiagnosis {
                 })
         .sorted(Comparator.comparing(NodeDiagnosis::time).reversed())
         .toList();
-  }
-
-  static String text(Event event) {
-    String message = event.getMessage() == null ? "" : event.getMessage().strip();
-    return event.getReason() + ": " + message.replaceAll("\\s*\\n\\s*", " / ");
   }
 
   private static Instant time(Event event) {
@@ -200,6 +180,7 @@ public final class NodeDiagnosis {
 
   private List<String> log(String node) {
     WorkloadPlan workload = workload(node);
-    return PodLog.tail(client, workload.identity().namespace(), node, workload.role(), LINES_READ);
+    return PodLog.tail(
+        client, workload.identity().namespace(), node, workload.role(), PodFailure.LINES_READ);
   }
 }

@@ -8,6 +8,7 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
 import dev.slipway.kubernetes.internal.pods.PodCreationFailure;
+import dev.slipway.kubernetes.internal.pods.PodFailure;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -273,7 +274,7 @@ public final class PodReadinessAwaiter {
     if (warnings.isEmpty()) {
       return false;
     }
-    String newest = NodeDiagnosis.text(warnings.get(0));
+    String newest = PodFailure.text(warnings.get(0));
     if (there) {
       refusedSince.remove(name);
       report(name + " (warning)", newest);

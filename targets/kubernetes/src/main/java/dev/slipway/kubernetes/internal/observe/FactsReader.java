@@ -39,7 +39,7 @@ public final class FactsReader {
   private final PlatformOptions options;
   private final ClusterIds ids;
 
-  /** Whether a read has found no deployed cluster. */
+  /** A marker that a read has found no deployed cluster. */
   private boolean isNew;
 
   /** The Kubernetes nodes of the pods of a new cluster, which replace its first addresses. */

@@ -52,13 +52,22 @@ public final class PodLog {
    */
   public static List<String> tail(
       KubernetesClient client, String namespace, String pod, NodeRole role, int lines) {
+    return tail(client, namespace, pod, role.word(), lines);
+  }
+
+  /**
+   * Returns the last lines of any container, or one line with the reason why they can't be read.
+   */
+  public static List<String> tail(
+      KubernetesClient client, String namespace, String pod, String container, int lines) {
     try {
       String log =
           client
               .pods()
               .inNamespace(namespace)
               .withName(pod)
-              .inContainer(role.word())
+              .inContainer(container)
+              .withReadyWaitTimeout(0)
               .tailingLines(lines)
               .getLog();
       return log == null ? List.of() : log.lines().toList();

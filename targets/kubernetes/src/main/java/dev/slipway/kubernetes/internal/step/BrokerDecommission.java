@@ -1,6 +1,5 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
@@ -10,13 +9,13 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
+import dev.slipway.kubernetes.internal.replica.BrokerDrain;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -41,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * Kubernetes ends them regardless of the replicas that they have.
  */
 public final class BrokerDecommission {
-  private static final int MOST_PARTITIONS = 50;
 
   private final ClusterPlan there;
   private final ClusterPlan next;
@@ -120,106 +117,12 @@ public final class BrokerDecommission {
         admin -> {
           ReplicaAdmin replicas = admin.replicas();
           List<PartitionReplicas> partitions = replicas.partitions();
-          Map<Integer, String> serving = replicas.racks();
-          requireServing(serving);
-          requireReplicas(replicas, serving);
-          requireRacks(serving);
-          requireCapacity(new TemporaryReplicas(replicas, throttle, tracker).asBefore(partitions));
+          drainOf(scaling.leaving())
+              .check(
+                  replicas,
+                  new TemporaryReplicas(replicas, throttle, tracker).asBefore(partitions));
           requireMemory(partitions);
         });
-  }
-
-  /** Checks that the remaining brokers serve, since they receive replicas. */
-  private void requireServing(Map<Integer, String> serving) {
-    List<Integer> away =
-        next.brokerIds().stream().filter(broker -> !serving.containsKey(broker)).toList();
-    if (!away.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.NODES_NOT_READY,
-          context()
-              + "brokers "
-              + away
-              + " don't serve (expected: all remaining ones do, since partitions move to them); nothing was changed\n  fix: start them. To replace one whose volume is lost, delete its claim and its pod");
-    }
-  }
-
-  /** Checks that the partitions of brokers that are down can be copied from other brokers. */
-  private void requireReplicas(ReplicaAdmin replicas, Map<Integer, String> serving) {
-    Set<Integer> down = new TreeSet<>(scaling.leaving());
-    down.removeAll(serving.keySet());
-    List<String> lost = down.isEmpty() ? List.of() : replicas.inSyncOnlyOn(down);
-    if (!lost.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.DATA_AT_RISK,
-          context()
-              + "brokers "
-              + down
-              + " are down, and these partitions would be lost with them: "
-              + ShortList.of(lost.stream().sorted().toList(), MOST_PARTITIONS)
-              + " (expected: a replica in sync on another broker); nothing was changed\n  fix: start the brokers. If their data is gone, elect other replicas with kafka-leader-election.sh --election-type unclean. For partitions without any, then delete the claims and pods of these brokers, so that they start empty");
-    }
-  }
-
-  /**
-   * Returns the racks that lose their last broker, unless each remaining one has a rack of its own.
-   */
-  static Set<String> emptiedRacks(Map<Integer, String> racks, List<Integer> remaining) {
-    Set<String> kept = remaining.stream().map(racks::get).collect(Collectors.toSet());
-    Set<String> emptied = new TreeSet<>(racks.values());
-    emptied.removeIf(rack -> kept.contains(rack) || kept.size() == remaining.size());
-    return emptied;
-  }
-
-  private void requireRacks(Map<Integer, String> serving) {
-    Set<String> emptied = emptiedRacks(serving, next.brokerIds());
-    if (next.spec().kafka().rackLabel().isPresent() && !emptied.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.UNSUPPORTED_CHANGE,
-          context()
-              + "without brokers "
-              + scaling.leaving()
-              + ", the racks "
-              + emptied
-              + " would have no broker (expected: each keeps one); the racks by broker are "
-              + serving
-              + "; nothing was changed\n  fix: remove fewer brokers, or first move a remaining one to such a rack: delete its claim and its pod while only nodes of that rack are schedulable");
-    }
-  }
-
-  private void requireCapacity(List<PartitionReplicas> partitions) {
-    Map<String, Integer> crowded = new TreeMap<>();
-    Set<String> added = throttle.notes().read(AnnotationKey.ADDED_REPLICAS);
-    partitions.stream()
-        .filter(partition -> !mayLoseReplicas(partition, added))
-        .filter(partition -> partition.brokers().size() > scaling.desiredReplicas())
-        .forEach(
-            partition -> crowded.merge(partition.topic(), partition.brokers().size(), Math::max));
-    if (!crowded.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.UNSUPPORTED_CHANGE,
-          context()
-              + "topics have more replicas than there would be brokers; nothing was changed\n"
-              + crowded.entrySet().stream()
-                  .map(
-                      topic ->
-                          "  - "
-                              + topic.getKey()
-                              + ": "
-                              + topic.getValue()
-                              + " (expected: at most "
-                              + scaling.desiredReplicas()
-                              + ")\n")
-                  .collect(Collectors.joining())
-              + "  fix: keep as many brokers, or reduce the replicas of these topics first");
-    }
-  }
-
-  /**
-   * Checks whether a partition may lose replicas when brokers are removed. This applies if the
-   * specification doesn't set the number of replicas, so that it depends on the number of brokers.
-   */
-  private static boolean mayLoseReplicas(PartitionReplicas partition, Set<String> added) {
-    return partition.isOfProbes() || partition.isOfKafka() || added.contains(partition.topic());
   }
 
   private void requireMemory(List<PartitionReplicas> partitions) {
@@ -283,27 +186,14 @@ public final class BrokerDecommission {
 
   private List<PartitionReplicas> moves(
       List<PartitionReplicas> partitions, Map<Integer, String> serving, List<Integer> leaving) {
-    Map<Integer, String> stay = new TreeMap<>(serving);
-    stay.keySet().removeAll(leaving);
-    if (stay.size() < scaling.desiredReplicas() || tracker.left().isZero()) {
-      throw new IllegalStateException(
-          stay.size()
-              + " of "
-              + scaling.desiredReplicas()
-              + " remaining brokers serve, and not all partitions have moved");
+    if (tracker.left().isZero()) {
+      throw new IllegalStateException("not all partitions have moved in time");
     }
-    return moves(partitions, stay, throttle.notes().read(AnnotationKey.ADDED_REPLICAS));
+    return drainOf(leaving).moves(partitions, serving);
   }
 
-  /**
-   * Returns the partitions that have to change, so that all replicas are on the remaining brokers.
-   *
-   * @param stay the racks of the remaining brokers, by id
-   * @param added the topics that got more replicas when brokers were added
-   */
-  static List<PartitionReplicas> moves(
-      List<PartitionReplicas> partitions, Map<Integer, String> stay, Set<String> added) {
-    return ReplicaSpread.drained(partitions, stay, partition -> mayLoseReplicas(partition, added));
+  private BrokerDrain drainOf(List<Integer> leaving) {
+    return new BrokerDrain(next, leaving, throttle.notes().read(AnnotationKey.ADDED_REPLICAS));
   }
 
   /**

@@ -2,17 +2,22 @@ package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Finds the differences between two specifications that a takeover or its way back would not
@@ -28,6 +33,7 @@ final class KeptOptions {
     KeptOptions options = new KeptOptions();
     options.compare(foreign.spec(), spec);
     options.versions(foreign, spec.kafka());
+    options.replicas(foreign.spec().kafka(), spec.kafka());
     return options.differences;
   }
 
@@ -76,9 +82,8 @@ final class KeptOptions {
   }
 
   private void versions(ForeignCluster foreign, KafkaSpec kafka) {
-    if (BrokerProtocol.of(kafka.version())
-        .filter(
-            version -> version.compareTo(BrokerProtocol.of(foreign.version()).orElseThrow()) < 0)
+    if (Version.of(kafka.version())
+        .filter(version -> version.compareTo(Version.of(foreign.version()).orElseThrow()) < 0)
         .isPresent()) {
       add(
           "kafka.version",
@@ -95,6 +100,24 @@ final class KeptOptions {
           kafka.settings().get(BrokerProtocol.SETTING),
           running.get() + ", the protocol of the running brokers",
           "change it after finish()");
+    }
+  }
+
+  private void replicas(KafkaSpec running, KafkaSpec wanted) {
+    Map<String, OptionalInt> present =
+        running.topics().stream().collect(Collectors.toMap(TopicSpec::name, TopicSpec::replicas));
+    for (TopicSpec topic : wanted.topics()) {
+      OptionalInt now = present.get(topic.name());
+      // The partitions of a topic without a number have different ones.
+      if (now != null
+          && topic.replicas().isPresent()
+          && topic.replicas().getAsInt() < now.orElse(running.brokers())) {
+        add(
+            "kafka.topics[" + topic.name() + "].replicas",
+            Integer.toString(topic.replicas().getAsInt()),
+            "no fewer than any of its partitions has",
+            "leave it out, and change it after finish()");
+      }
     }
   }
 

@@ -19,6 +19,7 @@ import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecRisks;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The objects that a cluster will have after its takeover, beside those that it has.
@@ -132,6 +134,13 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
                     + JsonLeaves.change(foreign.version(), spec.kafka().version(), false)
                     + "; finish() finalizes an upgrade"));
     options.removeIf(line -> foreign.version().equals(spec.kafka().version()));
+    options.add(
+        "rollBack() starts the former images again, so they must still be available: "
+            + foreign.all(StatefulSet.class).stream()
+                .flatMap(set -> set.getSpec().getTemplate().getSpec().getContainers().stream())
+                .map(Container::getImage)
+                .distinct()
+                .collect(Collectors.joining(", ")));
     options.addAll(new SpecChanges(foreign.spec(), spec, json).lines());
     return new Changes(
         steps, new Summary(options, plan().nodes().size(), risks(json), ""), plan().warnings());

@@ -1,10 +1,15 @@
 package dev.slipway.node.internal.admin;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,12 +87,38 @@ public final class KeptCluster implements AutoCloseable {
     admin.placeOnly(partitions, timeout);
   }
 
-  /** Removes {@code min.insync.replicas} from the settings of these topics. */
-  public void removeMinimums(List<String> topics) {
-    admin.forgetTopicSettings(
-        topics.stream()
-            .collect(Collectors.toMap(topic -> topic, topic -> Set.of("min.insync.replicas"))),
-        timeout);
+  /**
+   * Deletes settings of topics.
+   *
+   * @param fields two fields for each setting: the topic and the name
+   */
+  public void deleteTopicSettings(List<String> fields) {
+    Map<String, Set<String>> settings = new HashMap<>();
+    for (int i = 0; i + 1 < fields.size(); i += 2) {
+      settings.computeIfAbsent(fields.get(i), first -> new HashSet<>()).add(fields.get(i + 1));
+    }
+    admin.forgetTopicSettings(settings, timeout);
+  }
+
+  /**
+   * Creates the topics of a file, and changes the partitions, replicas and settings of those that
+   * exist.
+   *
+   * @param withReplicas the topics whose specification has a number of replicas
+   */
+  public void ensureTopics(Path file, Set<String> withReplicas) throws IOException {
+    List<TopicPlan> topics =
+        AdminCommands.topics(file).stream()
+            .map(
+                topic ->
+                    new TopicPlan(
+                        topic.name(),
+                        topic.numPartitions(),
+                        topic.replicationFactor(),
+                        withReplicas.contains(topic.name()),
+                        topic.configs()))
+            .toList();
+    admin.ensureTopics(topics, timeout);
   }
 
   /**

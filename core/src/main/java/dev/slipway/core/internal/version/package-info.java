@@ -1,0 +1,15 @@
+/** Compares the versions of servers. */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {
+      "dev.slipway.bitnami.*",
+      "dev.slipway.embedded.*",
+      "dev.slipway.kubernetes.*",
+      "dev.slipway.strimzi.*",
+      "dev.slipway.verify.*"
+    })
+@NullMarked
+package dev.slipway.core.internal.version;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package dev.slipway.kubernetes.internal.pods;
+
+import dev.slipway.core.problem.NotReadyException.NodeFailure;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes a pod that doesn't serve, from its status, its log and its Events. */
+public final class PodFailure {
+  /** The number of lines at the end of a log in which an error is searched. */
+  public static final int LINES_READ = 400;
+
+  private static final int LINES = 20;
+  private static final int WARNINGS = 3;
+
+  private PodFailure() {}
+
+  /**
+   * Returns the failure of a node.
+   *
+   * @param command the command that shows the whole log
+   * @param further a reason that the caller has found
+   */
+  public static NodeFailure of(
+      String node,
+      Optional<Pod> pod,
+      List<String> log,
+      String command,
+      Optional<String> further,
+      List<Event> warnings) {
+    List<String> reasons = new ArrayList<>();
+    reasons.add(pod.flatMap(PodHealth::of).map(PodHealth::reason).orElse("its pod does not exist"));
+    LogErrorDiagnosis.in(log).map(LogErrorDiagnosis::toString).ifPresent(reasons::add);
+    further.ifPresent(reasons::add);
+    warnings.stream()
+        .map(PodFailure::text)
+        .distinct()
+        .limit(WARNINGS)
+        .map(PodCreationFailure::explained)
+        .forEach(reasons::add);
+    return new NodeFailure(
+        node,
+        String.join("; ", reasons),
+        command,
+        log.subList(Math.max(0, log.size() - LINES), log.size()));
+  }
+
+  /** Returns an Event as one line. */
+  public static String text(Event event) {
+    String message = event.getMessage() == null ? "" : event.getMessage().strip();
+    return event.getReason() + ": " + message.replaceAll("\\s*\\n\\s*", " / ");
+  }
+}

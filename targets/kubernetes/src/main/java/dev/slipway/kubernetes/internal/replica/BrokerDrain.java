@@ -1,0 +1,155 @@
+package dev.slipway.kubernetes.internal.replica;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.replica.ReplicaAdmin;
+import dev.slipway.core.replica.ReplicaSpread;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether brokers can be removed, and where their replicas go.
+ *
+ * @param next the plan without the brokers
+ * @param added the topics that got more replicas when brokers were added, and may lose them again
+ */
+public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> added) {
+  private static final int MOST_PARTITIONS = 50;
+
+  /**
+   * Refuses a removal that can't be completed.
+   *
+   * @param partitions all partitions, without temporary replicas
+   * @throws ApplyException with the reason
+   */
+  public void check(ReplicaAdmin replicas, List<PartitionReplicas> partitions) {
+    Map<Integer, String> serving = replicas.racks();
+    requireServing(serving);
+    requireReplicas(replicas, serving);
+    requireRacks(serving);
+    requireCapacity(partitions);
+  }
+
+  /** Checks that the remaining brokers serve, since they receive replicas. */
+  private void requireServing(Map<Integer, String> serving) {
+    List<Integer> away =
+        next.brokerIds().stream().filter(broker -> !serving.containsKey(broker)).toList();
+    if (!away.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.NODES_NOT_READY,
+          context()
+              + "brokers "
+              + away
+              + " don't serve (expected: all remaining ones do, since partitions move to them); nothing was changed\n  fix: start them. To replace one whose volume is lost, delete its claim and its pod");
+    }
+  }
+
+  /** Checks that the partitions of brokers that are down can be copied from other brokers. */
+  private void requireReplicas(ReplicaAdmin replicas, Map<Integer, String> serving) {
+    Set<Integer> down = new TreeSet<>(leaving);
+    down.removeAll(serving.keySet());
+    List<String> lost = down.isEmpty() ? List.of() : replicas.inSyncOnlyOn(down);
+    if (!lost.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.DATA_AT_RISK,
+          context()
+              + "brokers "
+              + down
+              + " are down, and these partitions would be lost with them: "
+              + ShortList.of(lost.stream().sorted().toList(), MOST_PARTITIONS)
+              + " (expected: a replica in sync on another broker); nothing was changed\n  fix: start the brokers. If their data is gone, elect other replicas with kafka-leader-election.sh --election-type unclean. For partitions without any, then delete the claims and pods of these brokers, so that they start empty");
+    }
+  }
+
+  /**
+   * Returns the racks that lose their last broker, unless each remaining one has a rack of its own.
+   */
+  static Set<String> emptiedRacks(Map<Integer, String> racks, List<Integer> remaining) {
+    Set<String> kept = remaining.stream().map(racks::get).collect(Collectors.toSet());
+    Set<String> emptied = new TreeSet<>(racks.values());
+    emptied.removeIf(rack -> kept.contains(rack) || kept.size() == remaining.size());
+    return emptied;
+  }
+
+  private void requireRacks(Map<Integer, String> serving) {
+    Set<String> emptied = emptiedRacks(serving, next.brokerIds());
+    if (next.spec().kafka().rackLabel().isPresent() && !emptied.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.UNSUPPORTED_CHANGE,
+          context()
+              + "without brokers "
+              + leaving
+              + ", the racks "
+              + emptied
+              + " would have no broker (expected: each keeps one); the racks by broker are "
+              + serving
+              + "; nothing was changed\n  fix: remove fewer brokers, or first move a remaining one to such a rack: delete its claim and its pod while only nodes of that rack are schedulable");
+    }
+  }
+
+  private void requireCapacity(List<PartitionReplicas> partitions) {
+    Map<String, Integer> crowded = new TreeMap<>();
+    partitions.stream()
+        .filter(partition -> !mayLoseReplicas(partition))
+        .filter(partition -> partition.brokers().size() > next.brokers().size())
+        .forEach(
+            partition -> crowded.merge(partition.topic(), partition.brokers().size(), Math::max));
+    if (!crowded.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.UNSUPPORTED_CHANGE,
+          context()
+              + "topics have more replicas than there would be brokers; nothing was changed\n"
+              + crowded.entrySet().stream()
+                  .map(
+                      topic ->
+                          "  - "
+                              + topic.getKey()
+                              + ": "
+                              + topic.getValue()
+                              + " (expected: at most "
+                              + next.brokers().size()
+                              + ")\n")
+                  .collect(Collectors.joining())
+              + "  fix: keep as many brokers, or reduce the replicas of these topics first");
+    }
+  }
+
+  /**
+   * Checks whether a partition may lose replicas when brokers are removed. This applies if the
+   * specification doesn't set the number of replicas, so that it depends on the number of brokers.
+   */
+  private boolean mayLoseReplicas(PartitionReplicas partition) {
+    return partition.isOfProbes() || partition.isOfKafka() || added.contains(partition.topic());
+  }
+
+  /**
+   * Returns the partitions that have to change, so that all replicas are on the remaining brokers.
+   *
+   * @param serving the racks of the brokers that serve, by id
+   * @throws IllegalStateException if a remaining broker doesn't serve
+   */
+  public List<PartitionReplicas> moves(
+      List<PartitionReplicas> partitions, Map<Integer, String> serving) {
+    Map<Integer, String> stay = new TreeMap<>(serving);
+    stay.keySet().removeAll(leaving);
+    if (stay.size() < next.brokers().size()) {
+      throw new IllegalStateException(
+          stay.size()
+              + " of "
+              + next.brokers().size()
+              + " remaining brokers serve, and not all partitions have moved");
+    }
+    return ReplicaSpread.drained(partitions, stay, this::mayLoseReplicas);
+  }
+
+  private String context() {
+    return "Cluster '" + next.name() + "': ";
+  }
+}

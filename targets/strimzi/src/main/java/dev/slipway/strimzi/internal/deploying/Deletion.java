@@ -1,0 +1,122 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Deletes a cluster. After an interruption, a second deletion continues. */
+public record Deletion(TargetContext target, ClusterPlan plan, boolean withVolumes) {
+  private static final String PURPOSE = "a deletion";
+
+  public void run() {
+    ResourceClient client = ResourceClient.of(target.client(), Names.of(plan.spec()));
+    ProgressTracker tracker = target.begin();
+    Observed before = Observed.read(client);
+    Optional<Resource> state = client.get(Kind.SECRET, client.names().state());
+    boolean hasWork = state.isPresent() || (withVolumes && !before.claimsOf(plan).isEmpty());
+    if (hasWork && before.kafka().stream().allMatch(kafka -> kafka.isManagedFor(plan.name()))) {
+      try (ClusterLease lease = target.lease(plan, PURPOSE);
+          RequestExecutor requests = new RequestExecutor()) {
+        lease.takeInTurn(tracker);
+        lease.requireHeld(List.of(PURPOSE));
+        Observed observed = Observed.read(client);
+        stopPods(client, observed, tracker);
+        requests.atOnce(
+            Stream.of(Kind.TOPIC, Kind.USER, Kind.CONFIG_MAP)
+                .flatMap(kind -> observed.of(kind).stream())
+                .<Supplier<Boolean>>map(resource -> () -> remove(client, resource))
+                .toList());
+        if (withVolumes && !observed.claimsOf(plan).isEmpty()) {
+          ResourceClient.request(
+              "delete claims",
+              () ->
+                  target
+                      .client()
+                      .resourceList(observed.claimsOf(plan))
+                      .withTimeoutInMillis(Math.max(1, tracker.left().toMillis()))
+                      .delete());
+        }
+        state.ifPresent(client::delete);
+      }
+    }
+    new Namespaces(target.client(), plan.spec()).deleteIfUnused(client);
+  }
+
+  /**
+   * Deletes a resource of Slipway. Topics of others stay, but without the finalizer of the operator
+   * that has ended.
+   */
+  private boolean remove(ResourceClient client, Resource resource) {
+    boolean isOwn = resource.isManagedFor(plan.name());
+    if (resource.kind() == Kind.TOPIC) {
+      client.removeFinalizer(
+          isOwn ? client.apply(Topics.unmanaged(resource), true, false) : resource);
+    }
+    return isOwn && client.delete(resource);
+  }
+
+  private void stopPods(ResourceClient client, Observed observed, ProgressTracker tracker) {
+    try (ClusterWatch watch = ClusterWatch.open(client, Kind.KAFKA)) {
+      observed.kafka().ifPresent(kafka -> pause(client, watch, kafka, tracker));
+      // Brokers need the quorum to shut down cleanly. Pods belong to their pools, not to Kafka.
+      String brokers = client.names().pool(NodeRole.BROKER);
+      observed.of(Kind.POOL).stream()
+          .filter(pool -> pool.name().equals(brokers))
+          .forEach(client::delete);
+      awaitDeletion(
+          client,
+          watch,
+          pod -> brokers.equals(pod.getMetadata().getLabels().get("strimzi.io/pool-name")),
+          tracker);
+      observed.of(Kind.POOL).forEach(client::delete);
+      observed.kafka().ifPresent(client::delete);
+      awaitDeletion(client, watch, pod -> true, tracker);
+    }
+  }
+
+  /**
+   * Waits until the operator has ended its reconciliation, which would otherwise go on after the
+   * deletion, and restart the pods of a later cluster of this name.
+   */
+  private static void pause(
+      ResourceClient client, ClusterWatch watch, Resource kafka, ProgressTracker tracker) {
+    client.setPaused(kafka, true);
+    tracker.report("delete", "waiting until the operator is paused");
+    if (!watch.await(
+        tracker.left().dividedBy(2),
+        () -> watch.current(kafka).filter(now -> now.is("ReconciliationPaused")).isPresent())) {
+      tracker.report("delete", "the operator hasn't paused; deleting without it");
+    }
+  }
+
+  private static void awaitDeletion(
+      ResourceClient client, ClusterWatch watch, Predicate<Pod> which, ProgressTracker tracker) {
+    // The list confirms the watch, which is empty before its first events.
+    if (!watch.await(
+        tracker.left(),
+        () ->
+            watch.pods().values().stream().noneMatch(which)
+                && client.pods().stream().noneMatch(which))) {
+      throw new NotReadyException(
+          client.names().context()
+              + "the pods "
+              + ShortList.of(watch.pods().keySet().stream().sorted().toList(), 10)
+              + " still exist\n  fix: delete again",
+          List.of());
+    }
+  }
+}

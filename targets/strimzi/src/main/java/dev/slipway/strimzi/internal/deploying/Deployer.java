@@ -1,0 +1,316 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.core.target.ClusterId;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Summary;
+import dev.slipway.kubernetes.internal.review.SpecChanges;
+import dev.slipway.kubernetes.internal.review.SpecRisks;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Carries out one deployment. After an interruption, another one continues from the resources that
+ * it finds.
+ */
+public final class Deployer implements AutoCloseable {
+  /** The time in which an operator reports that a new resource is paused. */
+  private static final Duration FIRST_STATUS = Duration.ofSeconds(20);
+
+  private final TargetContext target;
+  private final ClusterSpec spec;
+  private final Names names;
+  private final ResourceClient client;
+  private final Namespaces namespaces;
+  private final ProgressTracker tracker;
+
+  /**
+   * The plan without facts of a running cluster. It is made before any request has a name of the
+   * specification.
+   */
+  private final ClusterPlan offline;
+
+  private final RequestExecutor requests = new RequestExecutor();
+
+  public Deployer(TargetContext target, ClusterSpec spec) {
+    this.target = target;
+    this.spec = spec;
+    this.names = Names.of(spec);
+    this.tracker = target.begin();
+    this.client = ResourceClient.of(target.client(), names);
+    this.namespaces = new Namespaces(target.client(), spec);
+    this.offline = StrimziPlanner.plan(spec, client.api(), Optional.empty(), Optional.empty());
+  }
+
+  /** Plans the cluster, compares it with the existing resources, and refuses what can't work. */
+  private Difference difference() {
+
+    Observed observed = Observed.read(client);
+    Optional<String> id =
+        observed
+            .clusterId()
+            .or(() -> observed.isNew() ? Optional.of(ClusterId.random()) : Optional.empty());
+    ClusterPlan plan = StrimziPlanner.plan(spec, client.api(), observed.kafkaVersion(), id);
+    Difference difference =
+        new Difference(
+            plan,
+            new ResourceRenderer(spec, plan, client.api()).render(target.providers()),
+            observed);
+    new ChangeChecks(difference).run(client, requests);
+    return difference;
+  }
+
+  public Changes diff() {
+    Difference difference = difference();
+    new RunningKafka(target, client.api(), difference, tracker).prepare(false);
+    Changes changes = difference.changes(namespaces.isMissing());
+    return new Changes(
+        changes.steps(),
+        StoredSpec.read(client, target.providers().json())
+            .map(deployed -> summary(deployed, difference))
+            .orElse(changes.summary()),
+        difference.plan().warnings());
+  }
+
+  private Summary summary(ClusterSpec deployed, Difference difference) {
+    ClusterPlan before =
+        StrimziPlanner.plan(
+            deployed,
+            client.api(),
+            difference.observed().kafkaVersion(),
+            difference.plan().clusterId());
+    List<Risk> risks =
+        new ArrayList<>(SpecRisks.of(before, difference.plan(), target.providers().json()));
+    BrokerProtocol.of(difference.plan().spec().kafka())
+        .filter(
+            next ->
+                difference
+                    .observed()
+                    .kafkaVersion()
+                    .flatMap(BrokerProtocol::of)
+                    .filter(present -> present.compareTo(next) < 0)
+                    .isPresent())
+        .ifPresent(
+            next ->
+                risks.add(
+                    new Risk(
+                        Risk.Kind.IRREVERSIBLE, "the operator finalizes the upgrade to " + next)));
+    return new Summary(
+        new SpecChanges(deployed, spec, target.providers().json()).lines(), 0, risks, "");
+  }
+
+  /** Deploys the cluster, and returns its plan. */
+  public ClusterPlan deploy() {
+    namespaces.awaitDeletion(tracker);
+    String json = target.providers().json().write(spec);
+    boolean isOwnNamespace = namespaces.create();
+    try (ClusterLease lease = target.lease(offline, Difference.hash(json))) {
+      ResourceClient.request(
+          "take the Lease",
+          () -> {
+            lease.takeInTurn(tracker);
+            return lease;
+          });
+      Difference difference;
+      Resource state =
+          new ResourceRenderer(spec, offline, client.api())
+              .resource(Kind.SECRET, names.state(), "data", StoredSpec.data(json));
+      try {
+        difference = difference();
+        target.warnings().log(difference.plan());
+        dryRun(difference, state);
+        requireOperator(difference);
+      } catch (ProvisioningException e) {
+        if (isOwnNamespace) {
+          namespaces.deleteIfUnused(client);
+        }
+        throw e;
+      }
+      RunningKafka running = new RunningKafka(target, client.api(), difference, tracker);
+      running.prepare(true);
+      lease.requireHeld(List.of("apply the resources", "apply topics"));
+      client.apply(state, true, false);
+      change(difference, running, lease);
+      return StrimziPlanner.plan(
+          spec,
+          client.api(),
+          client
+              .get(Kind.KAFKA, names.cluster())
+              .flatMap(kafka -> kafka.text("/status/kafkaVersion")),
+          difference.plan().clusterId());
+    }
+  }
+
+  private void dryRun(Difference difference, Resource state) {
+    client.apply(state, true, true);
+    forEach(
+        Stream.of(Kind.values()).flatMap(kind -> difference.changed(kind).stream()).toList(),
+        resource -> client.apply(resource, target.options().force(), true));
+  }
+
+  private <T> List<T> forEach(List<Resource> resources, Function<Resource, T> request) {
+    return requests.atOnce(
+        resources.stream().<Supplier<T>>map(resource -> () -> request.apply(resource)).toList());
+  }
+
+  private Resource apply(Resource resource) {
+    return client.apply(resource, target.options().force(), false);
+  }
+
+  /**
+   * Applies the changed resources of a kind, and returns all of that kind as the API server has
+   * them.
+   */
+  private List<Resource> apply(Difference difference, Kind kind) {
+    Map<String, Resource> all = new LinkedHashMap<>();
+    difference
+        .rendered(kind)
+        .forEach(
+            resource ->
+                difference.existing(resource).ifPresent(live -> all.put(live.name(), live)));
+    forEach(difference.changed(kind), resource -> apply(forRetry(resource, difference)))
+        .forEach(applied -> all.put(applied.name(), applied));
+    return List.copyOf(all.values());
+  }
+
+  /**
+   * Marks a resource that the operator has refused, so that it tries again although nothing else
+   * has changed.
+   */
+  private static Resource forRetry(Resource resource, Difference difference) {
+    return difference
+        .existing(resource)
+        .filter(Completion::isRefused)
+        .flatMap(live -> live.text("/metadata/resourceVersion"))
+        .map(version -> resource.annotated("slipway.dev/retry", version))
+        .orElse(resource);
+  }
+
+  /** Creates a new cluster as a paused resource, for which an operator only writes a status. */
+  private void requireOperator(Difference difference) {
+    if (difference.observed().kafka().filter(kafka -> kafka.json().has("status")).isPresent()) {
+      return;
+    }
+    Resource kafka = apply(Difference.paused(difference.kafka(List.of())));
+    Duration limit = Collections.min(List.of(FIRST_STATUS, tracker.limit()));
+    try (ClusterWatch watch = ClusterWatch.open(client, Kind.KAFKA)) {
+      if (watch.await(
+          limit, () -> watch.current(kafka).filter(now -> now.json().has("status")).isPresent())) {
+        return;
+      }
+    }
+    if (difference.observed().kafka().isEmpty()) {
+      client.delete(kafka);
+    }
+    throw new ApplyException(
+        FailureCode.TARGET_UNAVAILABLE,
+        names.context()
+            + "no Strimzi operator watches the namespace "
+            + names.namespace()
+            + " (expected: a status of the Kafka resource within "
+            + limit.toSeconds()
+            + " s); nothing was started\n  fix: use inExistingNamespace(...) with a namespace that it watches, or "
+            + ResourceClient.INSTALL);
+  }
+
+  private void change(Difference difference, RunningKafka running, ClusterLease lease) {
+    List<Resource> removedUsers = difference.obsolete(Kind.USER);
+    if (!removedUsers.isEmpty()) {
+      tracker.report("users", "deleting " + ShortList.of(removedUsers, 20));
+      forEach(removedUsers, client::delete);
+    }
+    List<Resource> entities = new ArrayList<>(apply(difference, Kind.USER));
+    apply(difference, Kind.CONFIG_MAP);
+    Set<String> replacedPods =
+        difference.changed(Kind.KAFKA).isEmpty()
+            ? Set.of()
+            : client.pods().stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet());
+    OperatorWait operator = new OperatorWait(client, difference.plan(), tracker, replacedPods);
+    operator.until(applyCluster(difference));
+    running.unregisterRemovedBrokers();
+
+    // Topics come last, since they may need the new brokers.
+    lease.requireHeld(List.of("apply topics"));
+    running.requireSpecifiedTopicSettings();
+    entities.addAll(apply(difference, Kind.TOPIC));
+    if (!entities.isEmpty()) {
+      operator.until(entities);
+    }
+    List<Resource> removedTopics =
+        forEach(difference.obsolete(Kind.TOPIC), topic -> apply(Topics.unmanaged(topic)));
+    if (!removedTopics.isEmpty()) {
+      Topics.awaitUnmanaged(client, removedTopics, tracker.left());
+      forEach(removedTopics, topic -> client.delete(client.removeFinalizer(topic)));
+      tracker.report(
+          "topics",
+          "no longer managed, but kept in Kafka: "
+              + ShortList.of(removedTopics.stream().map(Resource::topicName).toList(), 20));
+    }
+    forEach(difference.obsolete(Kind.CONFIG_MAP), client::delete);
+  }
+
+  /**
+   * Applies the {@code Kafka} resource and the pools, and returns them. If both change, the
+   * operator is paused in between, or it would restart pods for half of the change, and give a new
+   * cluster a random id.
+   */
+  private List<Resource> applyCluster(Difference difference) {
+    Observed observed = difference.observed();
+    if (observed.isNew() || difference.changesKafkaAndPools()) {
+      apply(Difference.paused(difference.kafka(observed.of(Kind.POOL))));
+    }
+    List<Resource> pools = apply(difference, Kind.POOL);
+    if (observed.kafka().flatMap(kafka -> kafka.text("/status/clusterId")).isEmpty()) {
+      difference
+          .plan()
+          .clusterId()
+          .ifPresent(
+              id ->
+                  pools.stream()
+                      .filter(pool -> pool.text("/status/clusterId").isEmpty())
+                      .forEach(pool -> client.setClusterId(pool, id)));
+    }
+    Resource kafka =
+        difference.changed(Kind.KAFKA).isEmpty()
+            ? observed.kafka().orElseThrow()
+            : apply(difference.kafka(pools));
+    if (kafka.annotation(Resource.OWN_PAUSE).isPresent()) {
+      // An interrupted deletion has paused it, by a patch that no apply undoes.
+      client.setPaused(kafka, false);
+    }
+    return Stream.concat(Stream.of(kafka), pools.stream()).toList();
+  }
+
+  @Override
+  public void close() {
+    requests.close();
+  }
+}

@@ -1,0 +1,271 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.strimzi.internal.resource.Json;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Resource;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rendered resources of a cluster, compared with the existing ones. */
+final class Difference {
+
+  private static final String TEMPLATE =
+      "/spec/kafka/template/bootstrapService/metadata/annotations";
+  private static final int MOST_FIELDS = 8;
+
+  private final ClusterPlan plan;
+  private final Observed observed;
+  private final List<Resource> rendered;
+  private final Map<String, Resource> existing;
+
+  Difference(ClusterPlan plan, List<Resource> rendered, Observed observed) {
+    this.plan = plan;
+    this.observed = observed;
+    this.existing = observed.byName();
+    this.rendered =
+        rendered.stream()
+            .map(
+                resource -> resource.annotated(Ownership.APPLIED, hash(resource.json().toString())))
+            .toList();
+  }
+
+  static String hash(String text) {
+    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  ClusterPlan plan() {
+    return plan;
+  }
+
+  Observed observed() {
+    return observed;
+  }
+
+  List<Resource> rendered() {
+    return rendered;
+  }
+
+  List<Resource> rendered(Kind kind) {
+    return rendered.stream().filter(resource -> resource.kind() == kind).toList();
+  }
+
+  Optional<Resource> existing(Resource resource) {
+    return Optional.ofNullable(existing.get(resource.toString()));
+  }
+
+  /** Returns the resources of a kind that have to be applied. */
+  List<Resource> changed(Kind kind) {
+    return rendered(kind).stream().filter(resource -> change(resource).isPresent()).toList();
+  }
+
+  /** Returns the resources of a kind that Slipway has applied, and the specification lacks. */
+  List<Resource> obsolete(Kind kind) {
+    Set<String> names = rendered(kind).stream().map(Resource::name).collect(Collectors.toSet());
+    return observed.of(kind).stream()
+        .filter(resource -> resource.isManagedFor(plan.name()) && !names.contains(resource.name()))
+        .toList();
+  }
+
+  List<Integer> leavingBrokers() {
+    return observed.brokerIds().stream().filter(id -> !plan.brokerIds().contains(id)).toList();
+  }
+
+  /**
+   * Returns the {@code Kafka} resource with the generations of the pools in its {@code spec}. So
+   * its generation rises with theirs, and a status for that generation covers them. The operator
+   * itself reports {@code Ready} while it is changing a pool.
+   */
+  Resource kafka(List<Resource> pools) {
+    String value =
+        existingPools()
+            .filter(text -> coversPools(pools))
+            .orElseGet(
+                () -> generations(pools) + observed.kafka().map(Resource::generation).orElse(0L));
+    ObjectNode json = rendered(Kind.KAFKA).get(0).json().deepCopy();
+    json.withObject(TEMPLATE).put(Resource.POOLS, value);
+    return new Resource(Kind.KAFKA, json);
+  }
+
+  private Optional<String> existingPools() {
+    return observed
+        .kafka()
+        .flatMap(kafka -> kafka.text(TEMPLATE + "/" + Resource.POOLS.replace("/", "~1")));
+  }
+
+  /**
+   * Checks whether the existing generation covers these pools. A refused one doesn't, so that the
+   * operator tries again.
+   */
+  private boolean coversPools(List<Resource> pools) {
+    return leavingBrokers().isEmpty()
+        && observed.kafka().filter(Completion::isRefused).isEmpty()
+        && existingPools().filter(text -> text.startsWith(generations(pools))).isPresent();
+  }
+
+  /** Describes the pools. A change of labels restarts pods too, but raises no generation. */
+  private String generations(List<Resource> pools) {
+    return pools.stream()
+        .map(pool -> pool.name() + "=" + pool.generation())
+        .sorted()
+        .collect(
+            Collectors.joining(
+                ",",
+                "",
+                " labels "
+                    + hash(new TreeMap<>(plan.spec().labels()).toString()).substring(0, 8)
+                    + " after "));
+  }
+
+  /** Checks whether both the pools and other fields of the {@code Kafka} resource change. */
+  boolean changesKafkaAndPools() {
+    return !changed(Kind.POOL).isEmpty()
+        && observed
+            .kafka()
+            .filter(live -> content(live).equals(content(rendered(Kind.KAFKA).get(0))))
+            .isEmpty();
+  }
+
+  static Resource paused(Resource kafka) {
+    return kafka.annotated(Resource.PAUSE, "true").annotated(Resource.OWN_PAUSE, "true");
+  }
+
+  private Optional<Change> change(Resource resource) {
+    Optional<Resource> live = existing(resource);
+    if (live.isEmpty()) {
+      return Optional.of(new Change(Action.CREATE, resource.toString(), "it doesn't exist"));
+    }
+    boolean isAsApplied =
+        live.get().annotation(Ownership.APPLIED).equals(resource.annotation(Ownership.APPLIED));
+    List<String> fields = fields(content(live.get()), content(resource), isAsApplied);
+    Optional<String> why =
+        fields.isEmpty()
+            ? otherReason(live.get(), isAsApplied)
+            : Optional.of(ShortList.of(fields, MOST_FIELDS));
+    return why.map(reason -> new Change(Action.PATCH, resource.toString(), reason));
+  }
+
+  private Optional<String> otherReason(Resource live, boolean isAsApplied) {
+    if (Stream.of(Resource.OWN_PAUSE, Topics.RELEASED)
+        .anyMatch(key -> live.annotation(key).isPresent())) {
+      return Optional.of("an earlier change was interrupted");
+    }
+    if (Completion.isRefused(live)) {
+      return Optional.of("the operator has refused it before");
+    }
+    if (!isAsApplied) {
+      return Optional.of("its labels or annotations have changed");
+    }
+    boolean poolsChange =
+        live.kind() == Kind.KAFKA
+            && (!changed(Kind.POOL).isEmpty() || !coversPools(observed.of(Kind.POOL)));
+    return poolsChange ? Optional.of("its node pools change") : Optional.empty();
+  }
+
+  private static Map<String, String> content(Resource resource) {
+    Map<String, String> leaves =
+        Json.leaves(resource.json().path(resource.kind() == Kind.CONFIG_MAP ? "data" : "spec"));
+    leaves.keySet().removeIf(path -> path.endsWith(Resource.POOLS));
+    return leaves;
+  }
+
+  /**
+   * Describes the fields that differ. If the specification is unchanged, further fields are those
+   * of other managers.
+   */
+  private static List<String> fields(
+      Map<String, String> live, Map<String, String> wanted, boolean isAsApplied) {
+    Set<String> paths = new TreeSet<>(wanted.keySet());
+    if (!isAsApplied) {
+      paths.addAll(live.keySet());
+    }
+    return paths.stream()
+        .filter(path -> !Objects.equals(live.get(path), wanted.get(path)))
+        .map(
+            path ->
+                path + " " + shown(path, live.get(path)) + " → " + shown(path, wanted.get(path)))
+        .toList();
+  }
+
+  private static String shown(String path, @Nullable String value) {
+    if (value == null) {
+      return "none";
+    }
+    return path.contains(".env[") ? Secrets.MASK : PrintableText.of(Secrets.masked(path, value));
+  }
+
+  /** Returns the steps of the deployment, in its order. */
+  Changes changes(boolean createsNamespace) {
+    String namespace = "Namespace " + observed.names().namespace();
+    return new Changes(
+        Stream.of(
+                step(
+                    Step.Kind.NAMESPACES,
+                    Stream.of(new Change(Action.CREATE, namespace, "it doesn't exist"))
+                        .filter(change -> createsNamespace)),
+                new Step(
+                    Step.Kind.DRAIN,
+                    "brokers " + leavingBrokers(),
+                    leavingBrokers().stream()
+                        .map(
+                            id ->
+                                new Change(
+                                    Action.REMOVE,
+                                    "Pod " + observed.names().pod(NodeRole.BROKER, id),
+                                    "the specification has fewer brokers"))
+                        .toList()),
+                step(
+                    Step.Kind.SECURITY,
+                    Stream.concat(
+                        removals(
+                            Kind.USER, "the operator deletes its credentials, ACLs and quotas"),
+                        changes(Kind.USER))),
+                step(
+                    Step.Kind.OPERATOR,
+                    Stream.of(Kind.CONFIG_MAP, Kind.POOL, Kind.KAFKA).flatMap(this::changes)),
+                step(Step.Kind.TOPICS, changes(Kind.TOPIC)),
+                step(
+                    Step.Kind.REMOVE,
+                    Stream.concat(
+                        removals(Kind.TOPIC, "the topic stays in Kafka"),
+                        removals(Kind.CONFIG_MAP, "the nodes have no metrics"))))
+            .filter(step -> !step.changes().isEmpty())
+            .toList());
+  }
+
+  private Stream<Change> changes(Kind kind) {
+    return rendered(kind).stream().flatMap(resource -> change(resource).stream());
+  }
+
+  private static Step step(Step.Kind kind, Stream<Change> changes) {
+    return new Step(kind, "", changes.toList());
+  }
+
+  private Stream<Change> removals(Kind kind, String consequence) {
+    return obsolete(kind).stream()
+        .map(
+            resource ->
+                new Change(
+                    Action.REMOVE, resource.toString(), "it isn't specified; " + consequence));
+  }
+}

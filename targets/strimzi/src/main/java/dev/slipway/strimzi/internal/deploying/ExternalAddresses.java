@@ -1,0 +1,145 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.plan.Advertised;
+import dev.slipway.core.plan.BrokerPlan;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.observe.NodeReader;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
+import dev.slipway.strimzi.internal.resource.Names;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the addresses that brokers should advertise at an external listener. The status of the
+ * {@code Kafka} resource has only bootstrap addresses, and none after an error.
+ */
+public record ExternalAddresses(KubernetesClient client, ClusterPlan plan) {
+  private Names names() {
+    return Names.of(plan.spec());
+  }
+
+  /**
+   * Returns the address of each broker, in the order of the ids.
+   *
+   * @throws ApplyException if a broker has none yet
+   */
+  List<Endpoint> of(ListenerPlan listener) {
+    return ResourceClient.request(
+        "read the addresses of listener " + listener.name(),
+        () -> {
+          Map<String, Service> services = new HashMap<>();
+          client
+              .services()
+              .inNamespace(names().namespace())
+              .withLabels(names().selector())
+              .list()
+              .getItems()
+              .forEach(service -> services.put(service.getMetadata().getName(), service));
+          return plan.brokers().stream()
+              .map(
+                  broker ->
+                      address(listener, broker, services)
+                          .orElseThrow(
+                              () ->
+                                  new ApplyException(
+                                      FailureCode.ADDRESS_UNAVAILABLE,
+                                      names().context()
+                                          + "broker "
+                                          + broker.id()
+                                          + " has no address at listener "
+                                          + listener.name()
+                                          + " (expected: "
+                                          + broker.listener(listener.kafkaName()).advertised()
+                                          + ")\n  fix: see diagnose(), and deploy again")))
+              .toList();
+        });
+  }
+
+  private Optional<Endpoint> address(
+      ListenerPlan listener, BrokerPlan broker, Map<String, Service> services) {
+    Advertised advertised = broker.listener(listener.kafkaName()).advertised();
+    return advertised
+        .whenKnown()
+        .or(
+            () ->
+                Optional.ofNullable(
+                        services.get(
+                            names().service(listener.name(), listener.port(), broker.id())))
+                    .flatMap(
+                        service ->
+                            advertised instanceof Advertised.OfLoadBalancer
+                                ? FactsReader.loadBalancerAddresses(service).stream()
+                                    .findFirst()
+                                    .map(host -> new Endpoint(host, listener.port()))
+                                : advertised
+                                    .hostWhenKnown()
+                                    .or(() -> nodeAddress(listener, broker))
+                                    .flatMap(
+                                        host ->
+                                            FactsReader.nodePorts(service).stream()
+                                                .findFirst()
+                                                .map(port -> new Endpoint(host, port)))));
+  }
+
+  /**
+   * Returns the address of a broker's Kubernetes node. Without permission to read nodes, it is the
+   * one in the pod's status.
+   */
+  private Optional<String> nodeAddress(ListenerPlan listener, BrokerPlan broker) {
+    return Optional.ofNullable(
+            client.pods().inNamespace(names().namespace()).withName(broker.name()).get())
+        .filter(pod -> pod.getSpec().getNodeName() != null)
+        .flatMap(
+            pod -> {
+              try {
+                return NodeReader.of(
+                        Stream.ofNullable(
+                                client.nodes().withName(pod.getSpec().getNodeName()).get())
+                            .toList())
+                    .stream()
+                    .findAny()
+                    .flatMap(
+                        node ->
+                            node.addressPreferring(
+                                StrimziPlanner.nodeAddressType(listener).orElseThrow()));
+              } catch (KubernetesClientException e) {
+                FactsReader.requireForbidden(e);
+                return Optional.ofNullable(pod.getStatus().getHostIP());
+              }
+            });
+  }
+
+  /**
+   * Refuses brokers with the same address, which the operator reports as ready.
+   *
+   * @throws ApplyException if there are some
+   */
+  public void requireDistinct() {
+    for (ListenerPlan listener : plan.listeners()) {
+      List<Endpoint> addresses = listener.opensOutside() ? of(listener) : List.of();
+      if (Set.copyOf(addresses).size() < addresses.size()) {
+        throw new ApplyException(
+            FailureCode.ADDRESS_UNAVAILABLE,
+            names().context()
+                + "the brokers have the addresses "
+                + ShortList.of(addresses, 10)
+                + " at listener "
+                + listener.name()
+                + " (expected: a different one for each)\n  fix: give each load balancer its own address, and deploy again");
+      }
+    }
+  }
+}

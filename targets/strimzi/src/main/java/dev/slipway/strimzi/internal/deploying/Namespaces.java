@@ -1,0 +1,122 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.strimzi.internal.resource.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Creates and deletes the namespace of a cluster, unless the specification calls it an existing
+ * one.
+ */
+public record Namespaces(KubernetesClient client, ClusterSpec spec) {
+  /** The annotation with the cluster for which a namespace was created. */
+  private static final String CREATED_FOR = "slipway.dev/strimzi-cluster";
+
+  public static Namespace render(ClusterSpec spec) {
+    return new NamespaceBuilder()
+        .withNewMetadata()
+        .withName(spec.namespaces().kafka())
+        .withLabels(spec.labels())
+        .addToLabels(Labels.MANAGED_BY, Labels.SLIPWAY)
+        .withAnnotations(spec.annotations())
+        .addToAnnotations(CREATED_FOR, spec.name())
+        .endMetadata()
+        .build();
+  }
+
+  private Optional<Namespace> get() {
+    String name = spec.namespaces().kafka();
+    return ResourceClient.request(
+        "get Namespace " + name,
+        () -> Optional.ofNullable(client.namespaces().withName(name).get()));
+  }
+
+  boolean isMissing() {
+    return !spec.namespaces().existing() && get().isEmpty();
+  }
+
+  /** Waits until the namespace is gone, if it is being deleted. */
+  void awaitDeletion(ProgressTracker tracker) {
+    if (!spec.namespaces().existing()) {
+      get()
+          .filter(HasMetadata::isMarkedForDeletion)
+          .ifPresent(
+              namespace -> {
+                tracker.report("namespace", "waiting until the deleted one is gone");
+                ResourceClient.request(
+                    "wait for the deletion of Namespace " + spec.namespaces().kafka(),
+                    () ->
+                        Optional.ofNullable(
+                            client
+                                .resource(namespace)
+                                .waitUntilCondition(
+                                    now -> now == null || !now.isMarkedForDeletion(),
+                                    tracker.left().toMillis() + 1,
+                                    TimeUnit.MILLISECONDS)));
+              });
+    }
+  }
+
+  /** Creates the namespace if it is missing, and returns whether it was. */
+  boolean create() {
+    return isMissing()
+        && ResourceClient.request(
+            "create Namespace " + spec.namespaces().kafka(),
+            () -> {
+              try {
+                client.resource(render(spec)).create();
+                return true;
+              } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                  throw e;
+                }
+                return false;
+              }
+            });
+  }
+
+  /**
+   * Deletes the namespace if it was created for the cluster, and has no claims, pods or other
+   * clusters.
+   */
+  void deleteIfUnused(ResourceClient resources) {
+    if (spec.namespaces().existing()) {
+      return;
+    }
+    get()
+        .filter(
+            namespace ->
+                spec.name().equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR)))
+        .filter(
+            namespace ->
+                resources.list(Kind.KAFKA).isEmpty()
+                    && resources.claims(Map.of()).stream()
+                        .allMatch(HasMetadata::isMarkedForDeletion))
+        .filter(
+            namespace ->
+                ResourceClient.request(
+                    "list pods",
+                    () ->
+                        client
+                            .pods()
+                            .inNamespace(spec.namespaces().kafka())
+                            .list()
+                            .getItems()
+                            .isEmpty()))
+        .ifPresent(
+            namespace ->
+                ResourceClient.request(
+                    "delete Namespace " + spec.namespaces().kafka(),
+                    () -> client.resource(namespace).delete()));
+  }
+}

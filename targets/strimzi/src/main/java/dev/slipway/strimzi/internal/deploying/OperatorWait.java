@@ -1,0 +1,151 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.NotReadyException.NodeFailure;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Waits until the operator has carried out what was applied, and fails as soon as it can't. */
+final class OperatorWait {
+  /** The time in which an autoscaler reacts to a pod that can't be scheduled. */
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+  private static final int MOST_PODS = 5;
+
+  private final ResourceClient client;
+  private final ClusterPlan plan;
+  private final ProgressTracker tracker;
+  private final PodDiagnosis diagnosis;
+  private final Set<String> replacedPods;
+
+  /** The last problem of each pod that isn't ready, by its uid. */
+  private final Map<String, PodProblem> problems = new HashMap<>();
+
+  private Completion last = Completion.DONE;
+
+  private record PodProblem(String reason, Deadline patience) {}
+
+  /**
+   * Creates a wait.
+   *
+   * @param replacedPods the uids of pods whose failures don't count, since the change may correct
+   *     them
+   */
+  OperatorWait(
+      ResourceClient client, ClusterPlan plan, ProgressTracker tracker, Set<String> replacedPods) {
+    this.client = client;
+    this.plan = plan;
+    this.tracker = tracker;
+    this.replacedPods = replacedPods;
+    this.diagnosis = new PodDiagnosis(client.client(), client.names().namespace());
+  }
+
+  /**
+   * Returns when all these resources are reconciled and all nodes are ready.
+   *
+   * @throws ApplyException if the operator refuses a resource
+   * @throws NotReadyException if a pod can't start, or the time is over
+   */
+  void until(List<Resource> applied) {
+    Kind[] kinds = applied.stream().map(Resource::kind).distinct().toArray(Kind[]::new);
+    try (ClusterWatch watch = ClusterWatch.open(client, kinds)) {
+      // The status of such a resource may be that of the attempt before.
+      Deadline retry =
+          Deadline.exact(
+              applied.stream().anyMatch(Completion::isRefused) ? PATIENCE : Duration.ZERO);
+      if (!watch.await(tracker.left(), () -> isDone(watch, applied, retry))) {
+        throw new NotReadyException(
+            client.names().context()
+                + "the operator hasn't finished within "
+                + tracker.limit().toSeconds()
+                + " s: "
+                + last.reason()
+                + "\n  fix: check that the operator runs, and deploy again to wait longer",
+            diagnosis.ofAll(plan, watch.pods()));
+      }
+    }
+  }
+
+  private boolean isDone(ClusterWatch watch, List<Resource> applied, Deadline retry) {
+    Map<String, Pod> pods = watch.pods();
+    Completion now =
+        Completion.of(
+            Stream.concat(
+                applied.stream().map(resource -> Completion.of(resource, watch.current(resource))),
+                PodNames.nodes(plan).stream()
+                    .filter(node -> !pods.containsKey(node) || !PodHealth.isReady(pods.get(node)))
+                    .map(node -> Completion.waiting("pod " + node + " isn't ready"))));
+    if (now.state() == Completion.State.REFUSED && retry.passed()) {
+      throw new ApplyException(
+          FailureCode.OPERATOR_REFUSED,
+          client.names().context()
+              + "the operator refuses "
+              + now.reason()
+              + "\n  The resources stay applied, and running pods keep running.");
+    }
+    if (now.state() == Completion.State.DONE) {
+      applied.stream()
+          .flatMap(resource -> watch.current(resource).stream())
+          .flatMap(resource -> resource.conditions("Warning", true))
+          .distinct()
+          .forEach(warning -> tracker.report("operator", "warning: " + warning));
+      return true;
+    }
+    if (!now.equals(last)) {
+      tracker.report("operator", now.reason());
+      last = now;
+    }
+    List<NodeFailure> failures =
+        new TreeMap<>(pods)
+            .values().stream().filter(this::hasFailed).limit(MOST_PODS).map(diagnosis::of).toList();
+    if (!failures.isEmpty()) {
+      throw new NotReadyException(
+          client.names().context()
+              + "pods can't start. Correct the cause and deploy again; the operator begins with a correction"
+              + " when its present attempt has timed out, after five minutes by default",
+          failures);
+    }
+    return false;
+  }
+
+  /**
+   * Reports a new problem of a pod, and checks whether it ends the wait. Logs and Events are read
+   * only then, or after some time.
+   */
+  private boolean hasFailed(Pod pod) {
+    String uid = pod.getMetadata().getUid();
+    Optional<String> reason = PodHealth.of(pod).map(PodHealth::reason);
+    if (reason.isEmpty()) {
+      problems.remove(uid);
+      return false;
+    }
+    PodProblem before = problems.get(uid);
+    boolean isNew = before == null || !before.reason.equals(reason.get());
+    boolean isOld = before != null && before.patience.passed();
+    if (isNew) {
+      tracker.report("pods", pod.getMetadata().getName() + ": " + reason.get());
+    }
+    if (isNew || isOld) {
+      problems.put(uid, new PodProblem(reason.get(), Deadline.exact(PATIENCE)));
+    }
+    return !replacedPods.contains(uid)
+        && (isNew || isOld)
+        && (diagnosis.hasFailed(pod) || (!isNew && diagnosis.isStuck(pod)));
+  }
+}

@@ -1,0 +1,149 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.NotReadyException.NodeFailure;
+import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
+import dev.slipway.kubernetes.internal.pods.PodFailure;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.pods.PodLog;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Explains from its status, Events and log why a pod isn't ready. */
+record PodDiagnosis(KubernetesClient client, String namespace) {
+  /** The number of restarts after which a container counts as failed. */
+  private static final int RESTARTS = 3;
+
+  /** Returns the failures of the planned nodes and of all other pods that aren't ready. */
+  List<NodeFailure> ofAll(ClusterPlan plan, Map<String, Pod> pods) {
+    Set<String> names = new LinkedHashSet<>(PodNames.nodes(plan));
+    names.addAll(new TreeSet<>(pods.keySet()));
+    return names.stream()
+        .flatMap(
+            name ->
+                pods.containsKey(name)
+                    ? Stream.of(pods.get(name)).filter(pod -> !PodHealth.isReady(pod)).map(this::of)
+                    : Stream.of(
+                        new NodeFailure(
+                            name, "its pod does not exist", "that of the operator", List.of())))
+        .toList();
+  }
+
+  NodeFailure of(Pod pod) {
+    String name = pod.getMetadata().getName();
+    return PodFailure.of(
+        name,
+        Optional.of(pod),
+        log(pod),
+        "kubectl logs -n " + namespace + " " + name + " -c " + container(pod),
+        Optional.empty(),
+        events(pod).stream().filter(event -> "Warning".equals(event.getType())).toList());
+  }
+
+  /** Checks whether a pod won't start without a change. */
+  boolean hasFailed(Pod pod) {
+    if (pod.getMetadata().getDeletionTimestamp() != null) {
+      return false;
+    }
+    return PodHealth.of(pod).filter(PodHealth::permanent).isPresent()
+        || (PodHealth.ended(pod).isPresent()
+            && LogErrorDiagnosis.in(log(pod)).filter(LogErrorDiagnosis::permanent).isPresent())
+        || containers(pod)
+            .anyMatch(
+                container ->
+                    restarts(container) >= RESTARTS
+                        && container.getState() != null
+                        && container.getState().getRunning() == null
+                        && !Boolean.TRUE.equals(container.getReady()));
+  }
+
+  /** Checks whether no node or volume fits a pod, and nothing has begun to provide one. */
+  boolean isStuck(Pod pod) {
+    Optional<String> reason = PodHealth.of(pod).map(PodHealth::reason);
+    if (reason
+        .filter(
+            text ->
+                text.startsWith("ImagePullBackOff")
+                    || text.startsWith("ErrImagePull")
+                    || text.startsWith("CreateContainerConfigError"))
+        .isPresent()) {
+      return true;
+    }
+    if (reason.filter(text -> text.startsWith("Unschedulable")).isEmpty()) {
+      return false;
+    }
+    Set<String> events = events(pod).stream().map(Event::getReason).collect(Collectors.toSet());
+    // These are the Events of the Cluster Autoscaler and of Karpenter.
+    return reason.get().contains("unbound")
+        ? events.contains("ProvisioningFailed")
+        : !events.contains("TriggeredScaleUp") && !events.contains("Nominated");
+  }
+
+  private static int restarts(ContainerStatus container) {
+    return Objects.requireNonNullElse(container.getRestartCount(), 0);
+  }
+
+  private static Stream<ContainerStatus> containers(Pod pod) {
+    return Stream.ofNullable(pod.getStatus())
+        .flatMap(
+            status ->
+                Stream.concat(
+                    status.getInitContainerStatuses().stream(),
+                    status.getContainerStatuses().stream()));
+  }
+
+  /** Returns the name of the first container that isn't ready. */
+  private static String container(Pod pod) {
+    return containers(pod)
+        .filter(container -> !Boolean.TRUE.equals(container.getReady()))
+        .map(ContainerStatus::getName)
+        .findFirst()
+        .orElseGet(() -> pod.getSpec().getContainers().get(0).getName());
+  }
+
+  /** Returns the end of the log. */
+  List<String> log(Pod pod) {
+    return pod.getSpec().getNodeName() == null
+        ? List.of()
+        : PodLog.tail(
+            client, namespace, pod.getMetadata().getName(), container(pod), PodFailure.LINES_READ);
+  }
+
+  /** Returns the Events of a pod and of its claims. */
+  private List<Event> events(Pod pod) {
+    Stream<Map<String, String>> claims =
+        pod.getSpec().getVolumes().stream()
+            .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
+            .map(claim -> Map.of("involvedObject.name", claim.getClaimName()));
+    try {
+      return Stream.concat(
+              Stream.of(Map.of("involvedObject.uid", pod.getMetadata().getUid())), claims)
+          .flatMap(
+              fields ->
+                  client
+                      .v1()
+                      .events()
+                      .inNamespace(namespace)
+                      .withFields(fields)
+                      .list()
+                      .getItems()
+                      .stream())
+          .toList();
+    } catch (KubernetesClientException unreadable) {
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.session.ApiServerError;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.Json;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads and changes the resources of one namespace. */
+public record ResourceClient(KubernetesClient client, ApiVersion api, Names names) {
+  static final long PAGE = 500;
+
+  static final String INSTALL =
+      "install Strimzi so that it watches this namespace, for example with 'helm install strimzi strimzi-kafka-operator"
+          + " --repo https://strimzi.io/charts --set watchAnyNamespace=true', or use KubernetesTarget, which needs no operator";
+
+  /**
+   * Creates a client for the newest version of the resources that the API server has.
+   *
+   * @throws ApplyException if it has none
+   */
+  public static ResourceClient of(KubernetesClient client, Names names) {
+    List<String> served =
+        request(
+            "discover " + ApiVersion.GROUP,
+            () ->
+                Stream.ofNullable(client.getApiGroup(ApiVersion.GROUP))
+                    .flatMap(group -> group.getVersions().stream())
+                    .map(version -> version.getVersion())
+                    .toList());
+    ApiVersion api =
+        Stream.of(ApiVersion.values())
+            .filter(known -> served.contains(known.version()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new ApplyException(
+                        FailureCode.TARGET_UNAVAILABLE,
+                        names.context()
+                            + "the Kubernetes cluster at "
+                            + client.getMasterUrl()
+                            + " has no Strimzi operator (expected: the API "
+                            + ApiVersion.GROUP
+                            + " in version v1 or v1beta2); nothing was changed\n  fix: "
+                            + INSTALL));
+    return new ResourceClient(client, api, names);
+  }
+
+  /** Sends a request, and translates a refusal by the API server. */
+  static <T> T request(String what, Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (KubernetesClientException e) {
+      throw new ApplyException(
+          ApiServerError.isForbidden(e)
+              ? FailureCode.PERMISSION_DENIED
+              : FailureCode.API_SERVER_ERROR,
+          what + ": " + ApiServerError.reason(e),
+          e);
+    }
+  }
+
+  NonNamespaceOperation<
+          GenericKubernetesResource,
+          GenericKubernetesResourceList,
+          io.fabric8.kubernetes.client.dsl.Resource<GenericKubernetesResource>>
+      objects(Kind kind) {
+    return client.genericKubernetesResources(kind.definition(api)).inNamespace(names.namespace());
+  }
+
+  Resource resource(Kind kind, GenericKubernetesResource object) {
+    ObjectNode json = client.getKubernetesSerialization().convertValue(object, ObjectNode.class);
+    json.withObject("/metadata").remove("managedFields");
+    return new Resource(kind, json);
+  }
+
+  public Optional<Resource> get(Kind kind, String name) {
+    return request(
+            "get " + kind.word() + " " + name,
+            () -> Optional.ofNullable(objects(kind).withName(name).get()))
+        .map(object -> resource(kind, object));
+  }
+
+  /** Returns all objects of a kind, also those of other clusters. */
+  public List<Resource> list(Kind kind) {
+    List<Resource> all = new ArrayList<>();
+    ListOptionsBuilder options = new ListOptionsBuilder().withLimit(PAGE);
+    do {
+      GenericKubernetesResourceList page =
+          request("list " + kind.word(), () -> objects(kind).list(options.build()));
+      page.getItems().forEach(object -> all.add(resource(kind, object)));
+      options.withContinue(page.getMetadata().getContinue());
+    } while (options.hasContinue() && !options.getContinue().isEmpty());
+    return all;
+  }
+
+  List<Pod> pods() {
+    return request(
+        "list pods",
+        () ->
+            client
+                .pods()
+                .inNamespace(names.namespace())
+                .withLabels(names.selector())
+                .list()
+                .getItems());
+  }
+
+  List<PersistentVolumeClaim> claims(Map<String, String> labels) {
+    return request(
+        "list claims",
+        () ->
+            client
+                .persistentVolumeClaims()
+                .inNamespace(names.namespace())
+                .withLabels(labels)
+                .list()
+                .getItems());
+  }
+
+  /** Applies an object on the server side. Unknown fields are refused. */
+  Resource apply(Resource resource, boolean force, boolean isDryRun) {
+    PatchContext context =
+        new PatchContext.Builder()
+            .withPatchType(PatchType.SERVER_SIDE_APPLY)
+            .withFieldManager(Ownership.FIELD_MANAGER)
+            .withFieldValidation("Strict")
+            .withForce(force)
+            .withDryRun(isDryRun ? List.of("All") : List.of())
+            .build();
+    GenericKubernetesResource object =
+        client
+            .getKubernetesSerialization()
+            .convertValue(resource.json(), GenericKubernetesResource.class);
+    return resource(
+        resource.kind(),
+        request(
+            "apply " + resource, () -> objects(resource.kind()).resource(object).patch(context)));
+  }
+
+  /** Pauses or resumes the reconciliation of a cluster, without changing its other fields. */
+  void setPaused(Resource kafka, boolean isPaused) {
+    ObjectNode patch = Json.object();
+    String value = isPaused ? "true" : null;
+    patch
+        .withObject("/metadata/annotations")
+        .put(Resource.PAUSE, value)
+        .put(Resource.OWN_PAUSE, value);
+    request(
+        "patch " + kafka,
+        () ->
+            objects(kafka.kind())
+                .withName(kafka.name())
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+  }
+
+  /** Sets the id with which the operator formats and starts the nodes. */
+  void setClusterId(Resource pool, String id) {
+    request(
+        "patch the status of " + pool,
+        () ->
+            objects(pool.kind())
+                .withName(pool.name())
+                .subresource("status")
+                .patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    Json.object("status", Json.object("clusterId", id)).toString()));
+  }
+
+  /** Removes the finalizer of the topic operator, and returns the resource. */
+  Resource removeFinalizer(Resource topic) {
+    List<JsonNode> finalizers = topic.json().at("/metadata/finalizers").valueStream().toList();
+    ObjectNode patch = Json.object();
+    patch
+        .withObject("/metadata")
+        .putArray("finalizers")
+        .addAll(
+            finalizers.stream()
+                .filter(name -> !name.asText().equals("strimzi.io/topic-operator"))
+                .toList());
+    if (!finalizers.isEmpty()) {
+      request(
+          "patch " + topic,
+          () ->
+              objects(topic.kind())
+                  .withName(topic.name())
+                  .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+    }
+    return topic;
+  }
+
+  /** Deletes an object, and returns whether it existed. */
+  boolean delete(Resource resource) {
+    return !request(
+            "delete " + resource, () -> objects(resource.kind()).withName(resource.name()).delete())
+        .isEmpty();
+  }
+}

@@ -1,0 +1,46 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.internal.text.CompressedText;
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.strimzi.internal.resource.Kind;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The specification that was deployed last. It is in a Secret, since variables of pods may be
+ * secret.
+ */
+public final class StoredSpec {
+  private static final String KEY = "spec.json.gz";
+
+  private StoredSpec() {}
+
+  /** Returns the data of the Secret. */
+  static Map<String, String> data(String json) {
+    return Map.of(KEY, CompressedText.encode(json));
+  }
+
+  public static Optional<ClusterSpec> read(ResourceClient client, SpecJson json) {
+    return client
+        .get(Kind.SECRET, client.names().state())
+        .map(
+            secret -> {
+              try {
+                return json.read(CompressedText.decode(secret.text("/data/" + KEY).orElse("")));
+              } catch (IOException e) {
+                throw new ApplyException(
+                    FailureCode.STATE_UNREADABLE,
+                    client.names().context()
+                        + secret
+                        + " can't be read (expected: a specification in "
+                        + KEY
+                        + ")\n  fix: deploy the specification again",
+                    e);
+              }
+            });
+  }
+}

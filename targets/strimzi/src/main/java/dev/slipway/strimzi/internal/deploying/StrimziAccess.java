@@ -1,0 +1,115 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.MetricsTarget;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.core.probe.Access;
+import dev.slipway.core.probe.Access.Door;
+import dev.slipway.kubernetes.internal.access.ForwardedPorts;
+import dev.slipway.kubernetes.internal.forward.PodPort;
+import dev.slipway.kubernetes.internal.forward.PortsInUseException;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.strimzi.internal.resource.Names;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects this JVM to the brokers of a cluster: to external listeners at their addresses, and to
+ * the others through forwarded ports. Controllers and ZooKeeper admit only the operator.
+ */
+public final class StrimziAccess implements Access, AutoCloseable {
+  private final KubernetesClient client;
+  private final ClusterPlan plan;
+  private final Names names;
+  private final StrimziCredentials credentials;
+  private final ForwardedPorts forwarded;
+
+  public StrimziAccess(KubernetesClient client, ClusterPlan plan) {
+    this.client = client;
+    this.plan = plan;
+    this.forwarded = new ForwardedPorts(client, plan.name());
+    this.names = Names.of(plan.spec());
+    this.credentials = new StrimziCredentials(client, plan);
+  }
+
+  /**
+   * Returns the addresses at which this JVM reaches a listener, with the credentials of Slipway.
+   */
+  Door endpoint(ListenerPlan listener) {
+    return new Door(
+        listener.kafkaName(),
+        credentials.as(MutualTls.ADMIN, listener, !listener.opensOutside()),
+        addresses(listener));
+  }
+
+  /** Returns the addresses at which this JVM reaches a listener. */
+  public List<Endpoint> addresses(ListenerPlan listener) {
+    if (listener.opensOutside()) {
+      return new ExternalAddresses(client, plan).of(listener);
+    }
+    ForwardedPorts.Brokers brokers =
+        new ForwardedPorts.Brokers(
+            plan,
+            id -> names.pod(NodeRole.BROKER, id),
+            listener.security()::encrypts,
+            credentials::forForwarding);
+    try {
+      return forwarded.open(listener, brokers, ForwardedPorts.namedPorts(plan, listener));
+    } catch (PortsInUseException e) {
+      LoggerFactory.getLogger(StrimziAccess.class)
+          .warn(
+              "Listener {}: the ports {} are in use; bootstrapServers(...) returns others",
+              listener.name(),
+              e.ports());
+      return forwarded.open(listener, brokers, Map.of());
+    }
+  }
+
+  @Override
+  public List<Door> doors() {
+    return plan.listeners().stream().map(this::endpoint).toList();
+  }
+
+  @Override
+  public Optional<Endpoint> server(int id) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Endpoint> controller(VoterPlan voter) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Endpoint> metrics(MetricsTarget target) {
+    if (!target.name().equals(names.lagExporter())) {
+      return Optional.of(metricsOf(target.name()));
+    }
+    return client
+        .pods()
+        .inNamespace(names.namespace())
+        .withLabel("strimzi.io/name", target.name())
+        .list()
+        .getItems()
+        .stream()
+        .filter(PodHealth::isReady)
+        .findFirst()
+        .map(pod -> metricsOf(pod.getMetadata().getName()));
+  }
+
+  private Endpoint metricsOf(String pod) {
+    return forwarded.open(new PodPort(pod, Names.METRICS_PORT), names.namespace());
+  }
+
+  @Override
+  public void close() {
+    forwarded.close();
+  }
+}

@@ -1,0 +1,142 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.ListenerSecurity.MutualTls;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.Pem;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.security.Credentials;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
+import dev.slipway.strimzi.internal.resource.Names;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the certificates and passwords that the operator has issued. Nothing is cached, since it
+ * renews them.
+ */
+public record StrimziCredentials(KubernetesClient client, ClusterPlan plan) {
+  private Names names() {
+    return Names.of(plan.spec());
+  }
+
+  /**
+   * Returns the security settings of a user at a listener.
+   *
+   * @param user the name in the specification, or that of Slipway
+   * @param isForwarded whether the client connects to a forwarded port, which presents the
+   *     certificate of Slipway's user
+   */
+  public ListenerSecurity as(String user, ListenerPlan listener, boolean isForwarded) {
+    ListenerSecurity security = listener.security();
+    if (security instanceof ListenerSecurity.Plaintext) {
+      return security;
+    }
+    String name =
+        user.equals(MutualTls.ADMIN)
+            ? names()
+                .admin(
+                    security.accepts(Authentication.SCRAM_SHA_512)
+                        ? Authentication.SCRAM_SHA_512
+                        : Authentication.MUTUAL_TLS)
+            : user;
+    Credentials own = security.accepts(Authentication.NONE) ? Credentials.NONE : ofUser(name, name);
+    Map<String, String> settings =
+        new HashMap<>(
+            own.with(
+                    Map.of(
+                        Credentials.CLIENT_TRUST, isForwarded ? authority("clients") : ofBrokers()))
+                .as(name, listener)
+                .clientSettings());
+    if (security.encrypts() && (isForwarded || StrimziPlanner.lacksHostNames(listener))) {
+      settings.put("ssl.endpoint.identification.algorithm", "");
+    }
+    return new ListenerSecurity.WithCredentials(security.protocol(), settings);
+  }
+
+  /**
+   * Returns the credentials with which a forwarded port accepts a user and connects to brokers in
+   * its name.
+   */
+  Credentials forForwarding(String user) {
+    return user.equals(MutualTls.ADMIN)
+        ? ofUser(names().admin(Authentication.MUTUAL_TLS), user)
+            .with(
+                Map.of(
+                    SecurityPlan.ALL_CAS,
+                    authority("clients"),
+                    Credentials.CLIENT_TRUST,
+                    ofBrokers()))
+        : ofUser(user, user);
+  }
+
+  private Credentials ofUser(String secret, String user) {
+    Map<String, String> data = secret(secret);
+    return new Credentials(
+        Map.of(
+            user + Credentials.CERTIFICATE,
+            data.getOrDefault("user.key", "") + "\n" + data.getOrDefault("user.crt", ""),
+            user + Credentials.PASSWORD,
+            data.getOrDefault("password", "")));
+  }
+
+  /**
+   * Returns the certificates by which clients recognize brokers: the cluster's CA, and those of
+   * given certificates.
+   */
+  private String ofBrokers() {
+    return Pem.certificateText(
+        authority("cluster")
+            + plan.spec().security().stream()
+                .flatMap(security -> security.listeners().stream())
+                .flatMap(listener -> listener.certificate().stream())
+                .map(this::secret)
+                .map(
+                    data ->
+                        data.getOrDefault("ca.crt", "") + "\n" + data.getOrDefault("tls.crt", ""))
+                .collect(Collectors.joining("\n")));
+  }
+
+  /** Returns the certificates of a CA. There are several while the operator replaces it. */
+  private String authority(String kind) {
+    Map<String, String> data = secret(names().cluster() + "-" + kind + "-ca-cert");
+    data.keySet().removeIf(key -> !key.endsWith(".crt"));
+    return Pem.certificateText(String.join("\n", data.values()));
+  }
+
+  private Map<String, String> secret(String name) {
+    Secret secret =
+        ResourceClient.request(
+                "get Secret " + name,
+                () ->
+                    Optional.ofNullable(
+                        client.secrets().inNamespace(names().namespace()).withName(name).get()))
+            .orElseThrow(
+                () ->
+                    new ApplyException(
+                        FailureCode.CREDENTIALS_UNAVAILABLE,
+                        names().context()
+                            + "no Secret "
+                            + name
+                            + " (expected: one that the operator has created)\n  fix: deploy again"));
+    Map<String, String> data = new TreeMap<>();
+    secret
+        .getData()
+        .forEach(
+            (key, value) ->
+                data.put(
+                    key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
+    return data;
+  }
+}

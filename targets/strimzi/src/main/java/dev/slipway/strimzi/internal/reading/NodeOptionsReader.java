@@ -1,0 +1,134 @@
+package dev.slipway.strimzi.internal.reading;
+
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.LayoutSpec;
+import dev.slipway.core.model.NodeSpec;
+import dev.slipway.core.model.PodSpec;
+import dev.slipway.core.model.ResourcesSpec;
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.kubernetes.internal.template.PodTemplateReader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads the options of nodes from a pool, from {@code spec.kafka} or from {@code spec.zookeeper}.
+ */
+final class NodeOptionsReader {
+  private static final Pattern HEAP = Pattern.compile("(\\d+)([kmg]?)", Pattern.CASE_INSENSITIVE);
+
+  private NodeOptionsReader() {}
+
+  /**
+   * Sets the options of a builder.
+   *
+   * @param inherited the field whose options apply if the nodes have none
+   * @param labels the labels that the operator gives to the pods
+   */
+  static void read(
+      Field nodes,
+      Field inherited,
+      String container,
+      Map<String, String> labels,
+      NodeSpec.Builder<?> builder,
+      OptionalInt firstId) {
+    Function<String, Field> option = key -> nodes.get(key).or(inherited.get(key));
+    Function<String, Field> template =
+        key -> nodes.get("template", key).or(inherited.get("template", key));
+    Field pod = template.apply("pod");
+    builder.storage(storage(option.apply("storage")));
+    builder.resources(resources(option.apply("resources"), option.apply("jvmOptions")));
+    Map<String, String> all = new HashMap<>(labels);
+    pod.get("metadata", "labels").entries().forEach((key, value) -> all.put(key, value.required()));
+    PodTemplateReader reader = new PodTemplateReader(pod.get("metadata"), pod, all);
+    builder.placement(pod.guarded(reader::placement));
+    PodSpec.Builder options = pod.guarded(() -> reader.options(template.apply(container)));
+    LayoutSpec.Builder layout = LayoutSpec.builder();
+    firstId.ifPresent(layout::firstId);
+    Field user = pod.get("securityContext");
+    if (!user.get("runAsUser").peek().equals(Optional.of("0"))) {
+      user.get("runAsUser")
+          .number(1)
+          .ifPresent(
+              id -> {
+                layout.userId(id);
+                Stream.of("runAsGroup", "fsGroup")
+                    .forEach(key -> user.get(key).consume(id.toString()));
+              });
+    }
+    user.get("runAsGroup")
+        .peek()
+        .filter(
+            group ->
+                !user.get("runAsUser").peek().equals(Optional.of(group))
+                    && user.get("fsGroup").consume(group))
+        .flatMap(group -> user.get("runAsGroup").number(0))
+        .ifPresent(options::groupId);
+    builder.layout(layout.build());
+    template
+        .apply("persistentVolumeClaim")
+        .get("metadata", "annotations")
+        .entries()
+        .forEach(
+            (key, annotation) -> {
+              if (key.startsWith("slipway.dev/")) {
+                annotation.skip();
+              } else {
+                options.claimAnnotation(key, annotation.required());
+              }
+            });
+    builder.pod(options.build());
+  }
+
+  private static StorageSpec storage(Field storage) {
+    Field volume = storage;
+    if (storage.get("type").consume("jbod")) {
+      List<Field> volumes = storage.get("volumes").items();
+      if (volumes.isEmpty()) {
+        throw storage.get("volumes").invalid("at least one volume");
+      }
+      volume = volumes.get(0);
+      volumes.stream().skip(1).forEach(further -> further.omit("nodes have one volume"));
+    }
+    volume.get("id").skip();
+    volume.get("kraftMetadata").skip();
+    if (volume.get("type").consume("ephemeral")) {
+      return StorageSpec.ephemeral();
+    }
+    if (!volume.get("type").consume("persistent-claim")) {
+      throw volume.get("type").invalid("ephemeral, persistent-claim or jbod");
+    }
+    volume.get("deleteClaim").consume("false");
+    Field size = volume.get("size");
+    if (!size.exists()) {
+      throw size.invalid("a size, such as 100Gi");
+    }
+    Optional<String> storageClass = volume.get("class").as(name -> name);
+    return size.as(DataSize::of)
+        .<StorageSpec>map(bytes -> new StorageSpec.Persistent(bytes, storageClass))
+        .orElseGet(StorageSpec::ephemeral);
+  }
+
+  private static ResourcesSpec resources(Field resources, Field jvm) {
+    ResourcesSpec.Builder builder = PodTemplateReader.resources(resources);
+    jvm.get("-Xmx").as(NodeOptionsReader::heap).ifPresent(builder::heap);
+    jvm.get("-Xmx").peek().ifPresent(jvm.get("-Xms")::consume);
+    return builder.build();
+  }
+
+  private static DataSize heap(String text) {
+    Matcher size = HEAP.matcher(text);
+    return DataSize.of(
+        !size.matches() || size.group(2).isEmpty()
+            ? text
+            : size.group(1) + size.group(2).toUpperCase(Locale.ROOT) + "i");
+  }
+}

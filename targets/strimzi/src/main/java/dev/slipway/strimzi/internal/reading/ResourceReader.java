@@ -1,0 +1,439 @@
+package dev.slipway.strimzi.internal.reading;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.OriginSpec;
+import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.plan.ControllerPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
+import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.IgnoredSettings;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
+import dev.slipway.verify.internal.existing.AclFormats;
+import dev.slipway.verify.internal.existing.TopicSpecs;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the resources of one cluster into a specification. */
+public final class ResourceReader {
+  /** Kafka's defaults, which apply under Strimzi, of the settings for which Slipway has others. */
+  private static final Map<String, String> KAFKA_DEFAULTS =
+      Map.of("default.replication.factor", "1", "min.insync.replicas", "1");
+
+  private static final Pattern FIRST_ID = Pattern.compile("\\[\\s*(\\d{1,9})\\s*(-\\s*\\d+\\s*)?]");
+
+  /** The omissions that change what a client sees. */
+  private static final Pattern OF_CLIENTS =
+      Pattern.compile(
+          "Kafka(Topic|User) .*|Kafka \\S+, (kind|spec\\.kafka\\.(authorization|config\\.|quotas|listeners\\[\\d+](\\.authentication|\\.tls|$)).*)");
+
+  private final ResourceSelection resources;
+  private final Field kafka;
+  private final Field brokers;
+  private final Names names;
+  private final ApiVersion api;
+  private final ClusterSpec.Builder cluster = ClusterSpec.builder();
+
+  /** A specification, with a line for each field or resource that it lacks. */
+  public record Result(ClusterSpec spec, List<String> omissions) {}
+
+  private ResourceReader(ResourceSelection resources) {
+    this.resources = resources;
+    this.kafka = resources.kafka();
+    this.brokers = kafka.get("spec", "kafka");
+    String name = ResourceSelection.name(kafka);
+    this.names =
+        new Names(name, kafka.get("metadata", "namespace").as(namespace -> namespace).orElse(name));
+    Field version = kafka.get("apiVersion");
+    this.api =
+        Stream.of(ApiVersion.values())
+            .filter(known -> version.is(Kind.KAFKA.apiVersion(known)))
+            .findAny()
+            .orElseThrow(() -> version.invalid(ApiVersion.GROUP + "/v1 or v1beta2"));
+  }
+
+  /**
+   * Reads the cluster with a name, or the only one.
+   *
+   * @throws IllegalArgumentException with the place, if the resources describe no cluster
+   */
+  public static Result read(List<Field> resources, Optional<String> name, String source) {
+    ResourceSelection selected = ResourceSelection.of(resources, name, source);
+    ClusterSpec spec = selected.kafka().guarded(new ResourceReader(selected)::spec);
+    List<Field.Omission> omissions =
+        selected.listed().stream().flatMap(resource -> resource.omissions().stream()).toList();
+    List<String> noticed =
+        omissions.stream()
+            .filter(omission -> OF_CLIENTS.matcher(omission.subject()).matches())
+            .map(omission -> omission.subject() + ": " + omission.reason())
+            .distinct()
+            .toList();
+    OriginSpec.Builder origin = OriginSpec.builder();
+    noticed.forEach(origin::omission);
+    return new Result(
+        noticed.isEmpty() ? spec : spec.toBuilder().origin(origin.build()).build(),
+        omissions.stream().map(Field.Omission::toString).toList());
+  }
+
+  /** Reads a cluster from the resources of an API server. */
+  public static Result read(Stream<Resource> live, String name) {
+    return read(
+        live.map(resource -> Field.root(resource.json(), node -> "")).toList(),
+        Optional.of(name),
+        "");
+  }
+
+  private ClusterSpec spec() {
+    cluster.name(names.cluster());
+    if (!names.namespace().equals(names.cluster())) {
+      cluster.namespaces(NamespacesSpec.single(names.namespace()));
+    }
+    kafka
+        .get("metadata", "labels")
+        .entries()
+        .forEach(
+            (key, value) -> {
+              if (!key.matches("(app\\.kubernetes\\.io|slipway\\.dev|strimzi\\.io)/.*")) {
+                cluster.label(key, value.required());
+              }
+            });
+    KafkaSpec.Builder builder = KafkaSpec.builder();
+    List<Integer> ids = nodes(builder);
+    String version =
+        brokers
+            .get("version")
+            .or(kafka.get("status", "kafkaVersion"))
+            .as(text -> text)
+            .orElseGet(api::kafkaVersion);
+    builder.version(version).pinVersion(brokers.get("version").is(KafkaSpec.DEFAULT_VERSION));
+    brokers.get("image").as(text -> text).ifPresent(builder::image);
+    brokers.get("rack", "topologyKey").text().ifPresent(builder::rackLabel);
+    Map<String, String> settings = new TreeMap<>(KAFKA_DEFAULTS);
+    settings.putAll(settings(brokers.get("config"), key -> IgnoredSettings.isOfBrokers(key, api)));
+    builder.settings(settings);
+    Set<String> topics = new HashSet<>();
+    for (Field topic : resources.all(Kind.TOPIC)) {
+      Field name = topic.get("spec", "topicName").or(topic.get("metadata", "name"));
+      if (!AclFormats.isTopic(ResourceSelection.requireText(name))) {
+        throw name.invalid(
+            "the name of a topic: at most 249 letters, digits, dots, hyphens and underscores");
+      } else if (TopicSpecs.isInternal(name.required())) {
+        topic.omit("Kafka creates this topic itself");
+      } else if (!topics.add(name.required().replace('.', '_'))) {
+        topic.omit(
+            "an earlier resource has this topic, or one whose name differs only by dots and underscores");
+      } else {
+        builder.topic(topic.guarded(() -> topic(name.required(), topic.get("spec"), settings)));
+      }
+    }
+    ListenerReader listeners = new ListenerReader(brokers.get("listeners"));
+    listeners.read(builder, cluster, ids);
+    security(listeners);
+    monitoring();
+    skipOwnFields();
+    return cluster.kafka(builder.build()).build();
+  }
+
+  private static Map<String, String> settings(Field config, Predicate<String> isIgnored) {
+    Map<String, String> settings = new TreeMap<>();
+    config
+        .entries()
+        .forEach(
+            (key, value) -> {
+              if (isIgnored.test(key)) {
+                value.omit("the operator ignores this setting");
+              } else if (value.isList()) {
+                value.skip();
+                settings.put(
+                    key,
+                    value.items().stream().map(Field::required).collect(Collectors.joining(",")));
+              } else {
+                settings.put(key, value.required());
+              }
+            });
+    return settings;
+  }
+
+  /** Reads the quorum and the brokers, and returns the ids of the brokers. */
+  private List<Integer> nodes(KafkaSpec.Builder builder) {
+    Field annotations = kafka.get("metadata", "annotations");
+    Field servers = kafka.get("spec", "zookeeper");
+    boolean usesZooKeeper =
+        servers.exists()
+            && api == ApiVersion.V1BETA2
+            && !annotations.get("strimzi.io/kraft").consume("enabled");
+    boolean usesPools =
+        !usesZooKeeper || annotations.get("strimzi.io/node-pools").consume("enabled");
+    List<Field> ofBrokers = usesPools ? pools(NodeRole.BROKER) : List.of(kafka);
+    List<Field> ofControllers = usesZooKeeper ? List.of() : pools(NodeRole.CONTROLLER);
+    boolean isCombined = !usesZooKeeper && ofControllers.equals(ofBrokers);
+    int count = usesPools ? count(ofBrokers) : replicas(brokers, KafkaSpec.MOST_BROKERS);
+    int first = usesPools ? firstId(ofBrokers).orElse(0) : 0;
+    NodeOptionsReader.read(
+        usesPools ? ofBrokers.get(0).get("spec") : brokers,
+        brokers,
+        "kafkaContainer",
+        labels(usesPools ? ofBrokers : List.of()),
+        builder.brokers(count),
+        first == 0 ? OptionalInt.empty() : OptionalInt.of(first));
+    if (usesZooKeeper) {
+      cluster.zookeeper(
+          zookeeper -> {
+            servers.get("image").text().ifPresent(zookeeper::image);
+            zookeeper
+                .servers(replicas(servers, ZooKeeperSpec.MOST_SERVERS))
+                .settings(settings(servers.get("config"), IgnoredSettings::isOfZooKeeper));
+            NodeOptionsReader.read(
+                servers,
+                servers,
+                "zookeeperContainer",
+                names.labelsOfPods(true),
+                zookeeper,
+                OptionalInt.empty());
+          });
+    } else if (isCombined) {
+      cluster.quorum(new CombinedKraft());
+    } else {
+      int controllers = count(ofControllers);
+      OptionalInt id =
+          firstId(ofControllers).stream()
+              .filter(
+                  own ->
+                      own != ControllerPlan.FIRST_ID
+                          && (own >= first + count || own + controllers <= first))
+              .findAny();
+      cluster.kraft(
+          kraft ->
+              NodeOptionsReader.read(
+                  ofControllers.get(0).get("spec"),
+                  brokers,
+                  "kafkaContainer",
+                  labels(ofControllers),
+                  kraft.controllers(controllers),
+                  id));
+      ofControllers.stream()
+          .filter(ofBrokers::contains)
+          .forEach(
+              pool ->
+                  pool.get("spec", "roles")
+                      .omit("these nodes count both as brokers and as dedicated controllers"));
+    }
+    return IntStream.range(first, first + count).boxed().toList();
+  }
+
+  /** Returns the labels of the pods of the first pool. */
+  private Map<String, String> labels(List<Field> pools) {
+    Map<String, String> labels = names.labelsOfPods(false);
+    pools.stream()
+        .limit(1)
+        .forEach(pool -> labels.put("strimzi.io/pool-name", ResourceSelection.name(pool)));
+    return labels;
+  }
+
+  private List<Field> pools(NodeRole role) {
+    List<Field> pools =
+        resources.all(Kind.POOL).stream()
+            .filter(
+                pool ->
+                    pool.get("spec", "roles").items().stream()
+                        .map(Field::required)
+                        .toList()
+                        .contains(role.word()))
+            .filter(pool -> !pool.get("spec", "replicas").consume("0"))
+            .toList();
+    if (pools.isEmpty()) {
+      throw kafka
+          .get("metadata", "name")
+          .invalid(
+              "also a KafkaNodePool with the role "
+                  + role.word()
+                  + " and the label "
+                  + Resource.CLUSTER
+                  + ": "
+                  + names.cluster());
+    }
+    return pools;
+  }
+
+  private static int count(List<Field> pools) {
+    return pools.stream()
+        .mapToInt(pool -> replicas(pool.get("spec"), KafkaSpec.MOST_BROKERS))
+        .sum();
+  }
+
+  private static int replicas(Field nodes, int most) {
+    return nodes
+        .get("replicas")
+        .number(1)
+        .filter(count -> count <= most)
+        .orElseThrow(() -> nodes.get("replicas").invalid("1 to " + most));
+  }
+
+  /**
+   * Returns the smallest id that the operator has assigned, or else the one that it is told to
+   * begin with.
+   */
+  private static OptionalInt firstId(List<Field> pools) {
+    List<Integer> assigned =
+        pools.stream()
+            .flatMap(pool -> pool.get("status", "nodeIds").items().stream())
+            .flatMap(id -> id.number(0).stream())
+            .sorted()
+            .toList();
+    if (!assigned.isEmpty()) {
+      if (assigned.get(assigned.size() - 1) - assigned.get(0) >= assigned.size()) {
+        pools
+            .get(0)
+            .get("status", "nodeIds")
+            .omit("the specification has consecutive ids instead of " + ShortList.of(assigned, 10));
+      }
+      return OptionalInt.of(assigned.get(0));
+    }
+    return pools
+        .get(0)
+        .get("metadata", "annotations", ResourceRenderer.NEXT_IDS)
+        .text()
+        .map(FIRST_ID::matcher)
+        .filter(Matcher::matches)
+        .stream()
+        .mapToInt(id -> Integer.parseInt(id.group(1)))
+        .findAny();
+  }
+
+  private static TopicSpec topic(String name, Field spec, Map<String, String> ofBrokers) {
+    TopicSpec.Builder builder =
+        TopicSpec.builder()
+            .name(name)
+            .partitions(
+                spec.get("partitions")
+                    .number(1)
+                    .orElseGet(
+                        () ->
+                            Integer.parseInt(
+                                ofBrokers.getOrDefault("num.partitions", "1").strip())))
+            .settings(settings(spec.get("config"), key -> false));
+    spec.get("replicas").number(1).ifPresent(builder::replicas);
+
+    return builder.build();
+  }
+
+  private void security(ListenerReader listeners) {
+    if (listeners.authenticates() || brokers.get("authorization").exists()) {
+      cluster.security(
+          security -> {
+            listeners.secure(security);
+            new UserReader(names, brokers.get("authorization"))
+                .read(resources.all(Kind.USER), listeners.admitsAnonymous(), security);
+          });
+    } else {
+      listeners.omitEncryption();
+      resources.all(Kind.USER).forEach(user -> user.omit("no listener authenticates users"));
+    }
+  }
+
+  private void monitoring() {
+    Field exporter = kafka.get("spec", "kafkaExporter");
+    boolean hasMetrics = brokers.get("metricsConfig").exists();
+    for (Field metrics :
+        List.of(brokers.get("metricsConfig"), kafka.get("spec", "zookeeper", "metricsConfig"))) {
+      if (metrics
+              .get("valueFrom", "configMapKeyRef", "name")
+              .peek()
+              .equals(Optional.of(names.metricsRules()))
+          && metrics.get("type").is("jmxPrometheusExporter")
+          && metrics
+              .get("valueFrom", "configMapKeyRef", "key")
+              .peek()
+              .filter(key -> key.matches("(kafka|zookeeper)\\.yml"))
+              .isPresent()) {
+        metrics.skip();
+      } else {
+        metrics.omit("the nodes export the metrics of Slipway's rules");
+      }
+    }
+    if (hasMetrics || exporter.exists()) {
+      cluster.monitoring(
+          monitoring -> {
+            monitoring.nodes(hasMetrics);
+            if (exporter.exists()) {
+              monitoring.consumerLag(
+                  lag -> {
+                    exporter.get("image").text().ifPresent(lag::image);
+                    exporter
+                        .get("groupRegex")
+                        .text()
+                        .filter(groups -> !groups.equals(".*"))
+                        .map(groups -> groups.replace("$$", "$"))
+                        .ifPresent(lag::groups);
+                    exporter
+                        .get("topicRegex")
+                        .text()
+                        .filter(topics -> !topics.equals(".*"))
+                        .map(topics -> topics.replace("$$", "$"))
+                        .ifPresent(lag::topics);
+                  });
+            }
+          });
+    }
+  }
+
+  /** Counts as read what Slipway renders by itself. */
+  private void skipOwnFields() {
+    Field operators = kafka.get("spec", "entityOperator");
+
+    Stream.of(
+            brokers,
+            kafka.get("spec", "zookeeper"),
+            operators.get("topicOperator"),
+            operators.get("userOperator"))
+        .forEach(
+            owner ->
+                owner
+                    .get("livenessProbe", "failureThreshold")
+                    .consume(Integer.toString(ResourceRenderer.LIVENESS_FAILURES)));
+    for (String operator : List.of("topicOperator", "userOperator")) {
+      operators
+          .get(operator, "resources", "requests", "cpu")
+          .consume(ResourceRenderer.OPERATOR_CPU);
+      if (operators.get(operator).entries().isEmpty()) {
+        operators.get(operator).skip();
+      }
+    }
+    Stream.of("topicOperatorContainer", "userOperatorContainer")
+        .flatMap(container -> operators.get("template", container, "env").items().stream())
+        .filter(
+            variable ->
+                Set.of(
+                        ResourceRenderer.TOPIC_QUEUE,
+                        ResourceRenderer.USER_QUEUE,
+                        ResourceRenderer.USE_FINALIZERS)
+                    .contains(variable.get("name").peek().orElse("")))
+        .filter(
+            variable ->
+                variable.get("value").is(ResourceRenderer.QUEUE_SIZE)
+                    || variable.get("value").is("false"))
+        .forEach(Field::skip);
+    Stream.of(operators, kafka.get("spec", "kafkaExporter"))
+        .forEach(owner -> owner.get("template", "pod", "imagePullSecrets").skip());
+    brokers.get("template", "bootstrapService", "metadata", "annotations", Resource.POOLS).skip();
+  }
+}

@@ -1,0 +1,309 @@
+package dev.slipway.strimzi.internal.reading;
+
+import static dev.slipway.strimzi.internal.resource.Json.object;
+import static dev.slipway.strimzi.internal.resource.Json.when;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.PrintableText;
+import dev.slipway.kubernetes.internal.template.Field;
+import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Resource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The resources of one cluster, among those of files or of a namespace.
+ *
+ * @param parts its pools, topics and users
+ * @param listed all resources whose omissions concern the cluster
+ */
+record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
+  /** The API version that stands for a file that no kustomization lists. */
+  static final String UNLISTED = "unlisted.strimzi.io/v1";
+
+  private static final int MOST_NAMES = 10;
+  private static final int ASSUMED_BROKERS = 3;
+
+  /**
+   * Selects the cluster with a name, or the only one.
+   *
+   * @param source the files, or the empty text
+   * @throws IllegalArgumentException with the place, if the resources describe no single cluster
+   */
+  static ResourceSelection of(List<Field> resources, Optional<String> name, String source) {
+    List<Field> all =
+        resources.stream()
+            .filter(
+                resource -> resource.get("apiVersion").peek().orElse("").contains("strimzi.io/"))
+            .toList();
+    List<Field> clusters = all.stream().filter(resource -> is(resource, Kind.KAFKA)).toList();
+    List<Field> found =
+        withoutCopies(
+            clusters.stream()
+                .filter(kafka -> name.stream().allMatch(name(kafka)::equals))
+                .toList());
+    if (found.size() > 1) {
+      List<String> names = found.stream().map(ResourceSelection::name).toList();
+      throw found
+          .get(1)
+          .get("metadata", "name")
+          .invalid(
+              Set.copyOf(names).size() == names.size()
+                  ? "one Kafka resource; choose one of "
+                      + ShortList.of(names, MOST_NAMES)
+                      + " by its name"
+                  : "one Kafka resource of this name, but they are in "
+                      + ShortList.of(found.stream().map(Field::line).toList(), MOST_NAMES)
+                      + "; pass a list with one of these files, and the paths of its topics and users");
+    }
+    if (found.size() == 1) {
+      return select(found.get(0), all, false);
+    }
+    List<Field> parts =
+        all.stream()
+            .filter(ResourceSelection::isPart)
+            .filter(part -> name.stream().allMatch(label(part)::is))
+            .toList();
+    if (parts.isEmpty()) {
+      throw new IllegalArgumentException(
+          (source.isEmpty() ? "" : source + ": ")
+              + "Kafka resources: "
+              + clusters.stream().map(ResourceSelection::name).toList()
+              + " (expected: one"
+              + name.map(" with the name "::concat).orElse("")
+              + ", or topics or users of the API group kafka.strimzi.io)");
+    }
+    List<Field> withAssumed = new ArrayList<>(assumed(parts));
+    withAssumed.addAll(all);
+    return select(
+        withAssumed.get(0), withAssumed, parts.stream().noneMatch(part -> label(part).exists()));
+  }
+
+  private static ResourceSelection select(Field kafka, List<Field> all, boolean lacksAllLabels) {
+    List<Field> parts = new ArrayList<>();
+    List<Field> listed = new ArrayList<>();
+    Optional<String> namespace = kafka.get("metadata", "namespace").peek();
+    for (Field resource : all) {
+      if (is(resource, Kind.KAFKA)
+          ? !resource.equals(kafka)
+          : isPart(resource)
+              && label(resource).exists()
+              && !label(resource).is(name(kafka))
+              && isOfOther(resource, all)) {
+        continue;
+      }
+      listed.add(resource);
+      if (!isPart(resource)) {
+        if (!resource.equals(kafka)) {
+          resource.omit(
+              resource.get("apiVersion").is(UNLISTED)
+                  ? "no kustomization lists it"
+                  : "the specification has no such resource");
+        }
+      } else if (!label(resource).exists() && !lacksAllLabels) {
+        resource.omit("the operator ignores it, since it lacks the label " + Resource.CLUSTER);
+      } else if (label(resource).exists() && !label(resource).is(name(kafka))) {
+        resource.omit(
+            "its label "
+                + Resource.CLUSTER
+                + " names another cluster, "
+                + PrintableText.of(label(resource).required()));
+      } else if (namespace.isPresent()
+          && !resource.get("metadata", "namespace").peek().stream()
+              .allMatch(namespace.get()::equals)
+          && !isWatched(resource, kafka)) {
+        resource.omit("it is in another namespace than its cluster");
+      } else {
+        parts.add(resource);
+      }
+    }
+    List<Field> distinct = withoutCopies(parts);
+    Map<List<String>, Field> byName = new HashMap<>();
+    for (Field part : distinct) {
+      Field first = byName.putIfAbsent(List.of(part.get("kind").required(), name(part)), part);
+      if (first != null) {
+        throw part.get("metadata", "name")
+            .invalid(
+                "one resource of this name, but another one is in "
+                    + first.line()
+                    + "; pass a list with the files of one variant");
+      }
+    }
+    return new ResourceSelection(kafka, distinct, listed);
+  }
+
+  /** Checks whether a resource belongs to another cluster that is among the resources. */
+  private static boolean isOfOther(Field part, List<Field> all) {
+    return all.stream()
+        .anyMatch(resource -> is(resource, Kind.KAFKA) && label(part).is(name(resource)));
+  }
+
+  /** Checks whether the operator for a topic or a user watches its namespace. */
+  private static boolean isWatched(Field part, Field kafka) {
+    Field watched =
+        kafka.get(
+            "spec",
+            "entityOperator",
+            is(part, Kind.TOPIC) ? "topicOperator" : "userOperator",
+            "watchedNamespace");
+    return !is(part, Kind.POOL) && watched.consume(part.get("metadata", "namespace").required());
+  }
+
+  /**
+   * Removes resources that repeat the name and the content of an earlier one, as in a build folder.
+   */
+  private static List<Field> withoutCopies(List<Field> resources) {
+    Map<List<String>, Field> first = new HashMap<>();
+    List<Field> distinct = new ArrayList<>();
+    for (Field resource : resources) {
+      Field earlier =
+          first.putIfAbsent(List.of(resource.get("kind").required(), name(resource)), resource);
+      if (earlier != null && earlier.get("spec").hasContentOf(resource.get("spec"))) {
+        resource.skip();
+      } else {
+        distinct.add(resource);
+      }
+    }
+    return distinct;
+  }
+
+  /** Returns a Kafka resource, and its pool if there is none, for topics and users without one. */
+  private static List<Field> assumed(List<Field> parts) {
+    List<Field> labels =
+        parts.stream().map(ResourceSelection::label).filter(Field::exists).toList();
+    List<String> names = labels.stream().map(Field::required).distinct().toList();
+    if (names.size() > 1) {
+      throw labels.stream()
+          .filter(label -> label.is(names.get(1)))
+          .findFirst()
+          .orElseThrow()
+          .invalid(
+              "one cluster; choose one of " + ShortList.of(names, MOST_NAMES) + " by its name");
+    }
+    labels.stream().limit(1).forEach(ResourceSelection::requireText);
+    String name = names.isEmpty() ? ClusterSpec.DEFAULT_NAME : names.get(0);
+    List<Field> users = parts.stream().filter(part -> is(part, Kind.USER)).toList();
+    boolean hasPasswords =
+        users.stream()
+            .anyMatch(user -> user.get("spec", "authentication", "type").is("scram-sha-512"));
+    boolean hasCertificates =
+        users.stream()
+            .anyMatch(user -> !user.get("spec", "authentication", "type").is("scram-sha-512"));
+    List<Object> listeners = new ArrayList<>();
+    listeners.add(
+        object(
+            "name",
+            "client",
+            "port",
+            9092,
+            "type",
+            "internal",
+            "tls",
+            !users.isEmpty(),
+            "authentication",
+            when(!users.isEmpty(), object("type", hasPasswords ? "scram-sha-512" : "tls"))));
+    if (hasPasswords && hasCertificates) {
+      listeners.add(
+          object(
+              "name",
+              "certificates",
+              "port",
+              9094,
+              "type",
+              "internal",
+              "tls",
+              true,
+              "authentication",
+              object("type", "tls")));
+    }
+    boolean authorizes =
+        users.stream().anyMatch(user -> user.get("spec", "authorization").exists());
+    String api =
+        Kind.KAFKA.apiVersion(
+            parts.get(0).get("apiVersion").is(Kind.KAFKA.apiVersion(ApiVersion.V1))
+                ? ApiVersion.V1
+                : ApiVersion.V1BETA2);
+    Field kafka =
+        Field.root(
+            object(
+                "apiVersion",
+                api,
+                "kind",
+                Kind.KAFKA.word(),
+                "metadata",
+                object("name", name),
+                "spec",
+                object(
+                    "kafka",
+                    object(
+                        "listeners",
+                        listeners,
+                        "authorization",
+                        when(authorizes, object("type", "simple"))))),
+            node -> parts.get(0).line());
+    kafka
+        .get("kind")
+        .omit("there is no such resource, so a cluster with Kafka's default settings is assumed");
+    if (parts.stream().anyMatch(part -> is(part, Kind.POOL))) {
+      return List.of(kafka);
+    }
+    int brokers =
+        parts.stream()
+            .flatMap(part -> part.get("spec", "replicas").number(1).stream())
+            .reduce(ASSUMED_BROKERS, Math::max);
+    return List.of(
+        kafka,
+        Field.root(
+            object(
+                "apiVersion",
+                api,
+                "kind",
+                Kind.POOL.word(),
+                "metadata",
+                object("name", "all", "labels", Map.of(Resource.CLUSTER, name)),
+                "spec",
+                object(
+                    "replicas",
+                    brokers,
+                    "roles",
+                    List.of("controller", "broker"),
+                    "storage",
+                    object("type", "ephemeral"))),
+            node -> parts.get(0).line()));
+  }
+
+  static boolean is(Field resource, Kind kind) {
+    return resource.get("kind").is(kind.word());
+  }
+
+  private static boolean isPart(Field resource) {
+    return Stream.of(Kind.POOL, Kind.TOPIC, Kind.USER).anyMatch(kind -> is(resource, kind));
+  }
+
+  static String name(Field resource) {
+    return requireText(resource.get("metadata", "name"));
+  }
+
+  /** Returns a value, and refuses a variable in its place. */
+  static String requireText(Field field) {
+    if (field.hasPlaceholder()) {
+      throw field.invalid("a name");
+    }
+    return field.required();
+  }
+
+  private static Field label(Field resource) {
+    return resource.get("metadata", "labels", Resource.CLUSTER);
+  }
+
+  List<Field> all(Kind kind) {
+    return parts.stream().filter(part -> is(part, kind)).toList();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.slipway.strimzi.internal.rendering;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ListenerSecuritySpec;
+import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.strimzi.internal.resource.Names;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the options of a secured cluster that Strimzi lacks. */
+public record SecurityChecks(Names names, SecuritySpec security, Refusals refusals) {
+  /** The limit of a common name in a certificate. */
+  private static final int LONGEST_NAME = 63;
+
+  void run() {
+    refusals.unlessDefault(
+        "security.acls", security.acls(), List.of(), "Strimzi has ACLs only for single users");
+    refusals.unlessDefault(
+        "security.quotas",
+        security.quotas(),
+        List.of(),
+        "Strimzi has quotas only for single users");
+    refusals.unlessDefault(
+        "security.caGeneration", security.caGeneration(), 1, "the operator replaces its CAs");
+    refusals.unlessDefault(
+        "security.trustedCaGeneration",
+        security.trustedCaGeneration(),
+        0,
+        "the operator replaces its CAs");
+    refusals.unlessDefault(
+        "security.migrationStage", security.migrationStage(), 0, "Strimzi's nodes always use TLS");
+    refusals.unlessAbsent(
+        "security.signingKeys",
+        security.signingKeys(),
+        "Strimzi doesn't authenticate ServiceAccounts");
+    security.listeners().forEach(this::listener);
+    security.users().forEach(this::user);
+  }
+
+  private void listener(ListenerSecuritySpec listener) {
+    String place = "security.listeners[" + listener.name() + "].";
+    tokens(place, listener.authentication());
+    Map.of("issuer", listener.issuer(), "clusterIssuer", listener.clusterIssuer())
+        .forEach(
+            (option, issuer) ->
+                issuer.ifPresent(
+                    name ->
+                        refusals.add(
+                            place + option,
+                            name,
+                            "no value: Strimzi requests no certificates for listeners",
+                            "create the Certificate yourself, and name its Secret with certificate(...)")));
+  }
+
+  private void tokens(String place, Optional<Authentication> authentication) {
+    if (authentication.equals(Optional.of(Authentication.SERVICE_ACCOUNT_TOKEN))) {
+      refusals.add(
+          place + "authentication",
+          authentication.get(),
+          "one that Strimzi has",
+          "use MUTUAL_TLS or SCRAM_SHA_512");
+    }
+  }
+
+  private void user(UserSpec user) {
+    String place = "security.users[" + user.name() + "].";
+    tokens(place, user.authentication());
+    refusals.unlessAbsent(
+        place + "serviceAccount",
+        user.serviceAccount(),
+        "Strimzi doesn't authenticate ServiceAccounts");
+    if (user.authentication().equals(Optional.of(Authentication.NONE))) {
+      if (!user.equals(
+          UserSpec.builder()
+              .name(user.name())
+              .authentication(Authentication.NONE)
+              .admin(true)
+              .build())) {
+        refusals.add(
+            place + "authentication",
+            Authentication.NONE,
+            "credentials: Strimzi has neither ACLs nor quotas for anonymous clients",
+            "use MUTUAL_TLS or SCRAM_SHA_512, or nothing but admin(true)");
+      }
+      return;
+    }
+    if (!UserPlan.objectName(user.name()).equals(user.name())
+        || user.name().length() > LONGEST_NAME) {
+      refusals.add(
+          place + "name",
+          user.name(),
+          "at most "
+              + LONGEST_NAME
+              + " lower-case letters, digits, hyphens and dots, since it is the name of a KafkaUser",
+          "rename the user");
+    } else if (user.name().startsWith(names.cluster() + "-slipway-")) {
+      refusals.add(
+          place + "name",
+          user.name(),
+          "another name, since Slipway uses those that begin with " + names.cluster() + "-slipway-",
+          "rename the user");
+    }
+    user.passwordSecret()
+        .filter(user.name()::equals)
+        .ifPresent(
+            secret ->
+                refusals.add(
+                    place + "passwordSecret",
+                    secret,
+                    "another name than that of the user, since the operator overwrites this Secret",
+                    "rename the Secret"));
+    for (AclPlan acl : AclPlan.of(SecuritySpec.builder().user(user).build())) {
+      if (!UserRenderer.canExpress(acl)) {
+        refusals.add(
+            place + "acls",
+            acl.operation() + " on " + acl.resource(),
+            "no ACL for delegation tokens, which Strimzi lacks",
+            Refusals.LEAVE_OUT);
+      }
+    }
+    Map.of("producerByteRate", user.producerByteRate(), "consumerByteRate", user.consumerByteRate())
+        .forEach(
+            (option, rate) ->
+                rate.filter(size -> size.bytes() > Integer.MAX_VALUE)
+                    .ifPresent(
+                        size ->
+                            refusals.add(
+                                place + option,
+                                size,
+                                "less than 2Gi",
+                                "lower the quota, or leave it out")));
+  }
+
+  /** Checks the combination of users and listeners, whose defaults the plan has decided. */
+  void authentication(SecurityPlan plan) {
+    for (ListenerPlan listener : plan.cluster().listeners()) {
+      if (listener.security().accepts(Authentication.NONE) && !plan.anonymousIsAdmin()) {
+        refusals.add(
+            "security.listeners[" + listener.name() + "].authentication",
+            Authentication.NONE,
+            "MUTUAL_TLS or SCRAM_SHA_512: under Strimzi, all clients of this listener would be anonymous and without permission",
+            "set the authentication, or add a user with authentication(NONE) and admin(true)");
+      }
+    }
+    for (UserPlan user : plan.users()) {
+      String place = "security.users[" + user.name() + "].authentication";
+      if (user.authentications().size() > 1) {
+        refusals.add(
+            place,
+            "both MUTUAL_TLS and SCRAM_SHA_512",
+            "one of them, as for each KafkaUser",
+            "set authentication(...) of the user");
+      } else if (plan.cluster().listeners().stream()
+          .noneMatch(listener -> identifies(listener, user))) {
+        refusals.add(
+            place,
+            user.authentications(),
+            "one that a listener requires, since Strimzi has no optional certificates",
+            "add listener(name, authentication) to secured(...), or change the user");
+      }
+    }
+  }
+
+  /** Checks whether a listener recognizes a user, and doesn't take it for an anonymous client. */
+  public static boolean identifies(ListenerPlan listener, UserPlan user) {
+    return user.canUse(listener)
+        && listener.security().accepts(Authentication.NONE)
+            == user.principal().equals(UserPlan.ANONYMOUS);
+  }
+}

@@ -1,0 +1,95 @@
+package dev.slipway.strimzi.internal.resource;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.KubernetesResource;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Builds and compares the JSON of custom resources, for which Slipway has no classes. */
+public final class Json {
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  private Json() {}
+
+  /** Returns an object of alternating keys and values, without absent or empty values. */
+  public static ObjectNode object(Object... keysAndValues) {
+    ObjectNode object = NODES.objectNode();
+    for (int i = 0; i < keysAndValues.length; i += 2) {
+      JsonNode value = node(keysAndValues[i + 1]);
+      if (!value.isMissingNode() && !(value.isContainerNode() && value.isEmpty())) {
+        object.set((String) keysAndValues[i], value);
+      }
+    }
+    return object;
+  }
+
+  /** Returns a value that {@link #object} leaves out unless the condition holds. */
+  public static Optional<Object> when(boolean condition, Object value) {
+    return condition ? Optional.of(value) : Optional.empty();
+  }
+
+  private static JsonNode node(Object value) {
+    if (value instanceof JsonNode node) {
+      return node;
+    }
+    if (value instanceof Optional<?> optional) {
+      return optional.map(Json::node).orElse(MissingNode.getInstance());
+    }
+    if (value instanceof Map<?, ?> map) {
+      ObjectNode object = NODES.objectNode();
+      new TreeMap<>(map).forEach((key, entry) -> object.set(key.toString(), node(entry)));
+      return object;
+    }
+    if (value instanceof Collection<?> items) {
+      ArrayNode array = NODES.arrayNode();
+      items.forEach(item -> array.add(node(item)));
+      return array;
+    }
+    if (value instanceof KubernetesResource part) {
+      return MAPPER.valueToTree(part);
+    }
+    if (value instanceof Number number) {
+      return NODES.numberNode(number.longValue());
+    }
+    return value instanceof Boolean flag
+        ? NODES.booleanNode(flag)
+        : NODES.textNode(value.toString());
+  }
+
+  /** Returns the single values by their paths. Elements of lists are identified by their names. */
+  public static Map<String, String> leaves(JsonNode node) {
+    Map<String, String> leaves = new TreeMap<>();
+    addLeaves("", node, leaves);
+    return leaves;
+  }
+
+  private static void addLeaves(String path, JsonNode node, Map<String, String> leaves) {
+    if (node.isValueNode()) {
+      leaves.put(path, node.asText());
+    } else if (node.isArray()) {
+      for (int i = 0; i < node.size(); i++) {
+        addLeaves(
+            path + "[" + node.get(i).path("name").asText(Integer.toString(i)) + "]",
+            node.get(i),
+            leaves);
+      }
+    } else {
+      node.properties()
+          .forEach(
+              property ->
+                  addLeaves(
+                      path.isEmpty() ? property.getKey() : path + "." + property.getKey(),
+                      property.getValue(),
+                      leaves));
+    }
+  }
+}

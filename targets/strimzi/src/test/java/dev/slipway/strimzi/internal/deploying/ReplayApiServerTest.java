@@ -1,0 +1,614 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
+import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static dev.slipway.strimzi.internal.deploying.ReplayedOperator.condition;
+import static dev.slipway.strimzi.internal.deploying.ReplayedOperator.ready;
+import static dev.slipway.strimzi.internal.resource.Json.object;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.manifest.Labels;
+import dev.slipway.kubernetes.spi.ProviderSource;
+import dev.slipway.strimzi.Specs;
+import dev.slipway.strimzi.StrimziDeployment;
+import dev.slipway.strimzi.StrimziTarget;
+import dev.slipway.strimzi.internal.rendering.NodeRenderer;
+import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
+import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
+import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.Json;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
+import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testing.LoggedWarnings;
+import dev.slipway.testing.StrimziDefinitions;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Deploys to a real API server with Strimzi's definitions, in which the test acts as the operator.
+ */
+@Tag("cluster")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class ReplayApiServerTest {
+  @RegisterExtension static final ApiServerExtension SERVER = new ApiServerExtension();
+
+  private final BlockingQueue<String> progress = new LinkedBlockingQueue<>();
+  private final StrimziTarget target =
+      StrimziTarget.of(SERVER.client()).progress(step -> progress.add(step.message()));
+
+  @BeforeAll
+  static void installDefinitions() throws IOException {
+    StrimziDefinitions.remove(SERVER.client());
+    assertThatThrownBy(() -> StrimziTarget.of(SERVER.client()).deploy(spec("none", kafka -> {})))
+        .isInstanceOfSatisfying(
+            ApplyException.class,
+            e -> assertThat(e.code()).isEqualTo(FailureCode.TARGET_UNAVAILABLE))
+        .hasMessageContaining("helm install");
+    StrimziDefinitions.install(SERVER.client(), "0.45.0");
+    acceptsEveryOption(Specs.withZooKeeper(), ApiVersion.V1BETA2);
+    acceptsEveryOption(Specs.withKraft(), ApiVersion.V1BETA2);
+    StrimziDefinitions.install(SERVER.client(), "1.2.0");
+  }
+
+  private static void acceptsEveryOption(ClusterSpec example, ApiVersion api) {
+    ClusterSpec spec =
+        example.toBuilder().namespaces(NamespacesSpec.existing("default", "default")).build();
+    ResourceClient client = ResourceClient.of(SERVER.client(), Names.of(spec));
+    assertThat(client.api()).isEqualTo(api);
+    for (Resource resource :
+        new ResourceRenderer(
+                spec, StrimziPlanner.plan(spec, api, Optional.empty(), Optional.empty()), api)
+            .render(ProviderSource.of(Specs.class.getClassLoader()))) {
+      assertThat(Json.leaves(client.apply(resource, false, true).json()))
+          .containsAllEntriesOf(Json.leaves(resource.json()));
+    }
+  }
+
+  private static ClusterSpec spec(String name, Consumer<KafkaSpec.Builder> options) {
+    return cluster(name).kraft().kafka(kafka -> options.accept(kafka.brokers(1))).build();
+  }
+
+  private static ReplayedOperator operator(String name) {
+    return new ReplayedOperator(ResourceClient.of(SERVER.client(), new Names(name, name)));
+  }
+
+  private static <T> CompletableFuture<T> begin(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, task -> new Thread(task).start());
+  }
+
+  private CompletableFuture<StrimziDeployment> deploy(ClusterSpec spec) {
+    progress.clear();
+    return begin(() -> target.deploy(spec));
+  }
+
+  private StrimziDeployment create(ClusterSpec spec) {
+    CompletableFuture<StrimziDeployment> deployment = deploy(spec);
+    operator(spec.name()).create();
+    return deployment.join();
+  }
+
+  /** Waits until a deployment has seen a state, and checks that it goes on waiting. */
+  private void awaitProgress(CompletableFuture<?> deployment, String text)
+      throws InterruptedException {
+    for (String step = "";
+        step == null || !step.contains(text);
+        step = progress.poll(100, TimeUnit.MILLISECONDS)) {
+      assertThat(deployment).isNotDone();
+    }
+  }
+
+  @Test
+  void acceptsEveryOptionStrictly() {
+    acceptsEveryOption(Specs.withKraft(), ApiVersion.V1);
+    ResourceClient client = operator("default").resources();
+    Resource misspelled =
+        new Resource(
+            Kind.TOPIC,
+            object(
+                "apiVersion",
+                Kind.TOPIC.apiVersion(ApiVersion.V1),
+                "kind",
+                "KafkaTopic",
+                "metadata",
+                object("name", "a"),
+                "spec",
+                object("partition", 1)));
+    assertThatThrownBy(() -> client.apply(misspelled, false, true))
+        .hasMessageContaining("spec.partition");
+  }
+
+  @Test
+  void leavesNothingWithoutOperator() {
+    assertThatThrownBy(
+            () -> target.readyWithin(Duration.ofSeconds(1)).deploy(spec("alone", kafka -> {})))
+        .hasMessageContaining("no Strimzi operator watches the namespace alone");
+
+    assertThat(Observed.read(operator("alone").resources()).resources()).isEmpty();
+    assertThat(SERVER.client().namespaces().withName("alone").get().isMarkedForDeletion()).isTrue();
+  }
+
+  @Test
+  void waitsThroughReadyStatesOfEarlierGenerations() throws InterruptedException {
+    ReplayedOperator operator = operator("rolling");
+    assertThat(create(spec("rolling", kafka -> {})).plan().spec().kafka().version())
+        .isEqualTo("4.3.0");
+    long generation = operator.kafka().generation();
+    assertThat(target.diff(spec("rolling", kafka -> {})).isEmpty()).isTrue();
+    target.deploy(spec("rolling", kafka -> {})).close();
+    assertThat(operator.kafka().generation()).isEqualTo(generation);
+    ClusterSpec changed =
+        spec(
+            "rolling",
+            kafka ->
+                kafka
+                    .resources(resources -> resources.heap("400Mi"))
+                    .pod(pod -> pod.environment("KEY", "hunter2")));
+    assertThat(target.diff(changed).toString())
+        .contains("jvmOptions.-Xmx none → 400m", "Kafka rolling: its node pools change")
+        .doesNotContain("hunter2");
+
+    CompletableFuture<StrimziDeployment> deployment = deploy(changed);
+    Resource kafka = operator.awaitChange(generation);
+    operator.observePool();
+    // The pool is observed, the old pod is ready, and Kafka has the condition Ready.
+    awaitProgress(deployment, "Kafka rolling isn't reconciled yet");
+    operator.conditions(
+        kafka, condition("NotReady", "True", "TimeoutException", "Exceeded timeout"));
+    awaitProgress(deployment, "Exceeded timeout");
+    operator.conditions(kafka, ready());
+
+    assertThat(deployment.join().plan().spec().kafka().resources().heap())
+        .contains(DataSize.of("400Mi"));
+    assertThat(target.attach("rolling").plan().spec()).isEqualTo(deployment.join().plan().spec());
+    assertThat(target.read("rolling", "rolling").omissions()).isEmpty();
+  }
+
+  @Test
+  void failsAtOnceIfOperatorRefuses() {
+    ReplayedOperator operator = operator("refused");
+    create(spec("refused", kafka -> {}));
+    long generation = operator.kafka().generation();
+
+    CompletableFuture<StrimziDeployment> deployment =
+        deploy(spec("refused", kafka -> kafka.version("4.0.0")));
+    operator.conditions(
+        operator.awaitChange(generation),
+        condition(
+            "NotReady",
+            "True",
+            "UnsupportedKafkaVersionException",
+            "Supported versions are: [4.2.0]"));
+
+    assertThatThrownBy(deployment::join)
+        .cause()
+        .hasMessageContaining("Supported versions are: [4.2.0]")
+        .isInstanceOfSatisfying(
+            ApplyException.class,
+            e -> assertThat(e.code()).isEqualTo(FailureCode.OPERATOR_REFUSED));
+
+    // The same specification, after an upgrade of the operator.
+    generation = operator.kafka().generation();
+    deployment = deploy(spec("refused", kafka -> kafka.version("4.0.0")));
+    operator.conditions(operator.awaitChange(generation), ready());
+    assertThat(deployment.join().plan().spec().kafka().version()).isEqualTo("4.0.0");
+  }
+
+  @Test
+  void failsForPendingPodBeforeOperatorDoes() throws InterruptedException {
+    ReplayedOperator operator = operator("pending");
+    create(spec("pending", kafka -> {}));
+    long generation = operator.kafka().generation();
+
+    CompletableFuture<StrimziDeployment> deployment =
+        deploy(
+            spec(
+                "pending",
+                kafka -> kafka.placement(placement -> placement.nodeSelector("disk", "ssd"))));
+    operator.awaitChange(generation);
+    operator.observePool();
+    operator.replacePod("PodScheduled", "False", "Unschedulable", "0/3 nodes match the affinity");
+
+    awaitProgress(deployment, "0/3 nodes match the affinity");
+    assertThatThrownBy(deployment::join)
+        .cause()
+        .isInstanceOf(NotReadyException.class)
+        .hasMessageContaining(operator.pod() + ": Unschedulable: 0/3 nodes");
+    assertThat(target.attach("pending").diagnose().nodes())
+        .singleElement()
+        .asString()
+        .contains("0/3 nodes");
+  }
+
+  @Test
+  void removesTopicResourceOnlyWhenUnmanaged() throws InterruptedException {
+    ReplayedOperator operator = operator("topics");
+    CompletableFuture<StrimziDeployment> deployment =
+        deploy(spec("topics", kafka -> kafka.topic("kept", topic -> topic.partitions(3))));
+    operator.create();
+    Resource topic = operator.await(Kind.TOPIC, "topics.kept", any -> true);
+    awaitProgress(deployment, "KafkaTopic topics.kept isn't reconciled yet");
+    operator
+        .resources()
+        .objects(Kind.TOPIC)
+        .withName(topic.name())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            object("metadata", object("finalizers", List.of("strimzi.io/topic-operator")))
+                .toString());
+    operator.conditions(topic, ready());
+    deployment.join();
+    assertThatThrownBy(() -> target.diff(spec("topics", kafka -> kafka.topic("kept"))))
+        .hasMessageContaining("partitions of topic kept: 1 (expected: at least 3");
+    assertThat(target.diff(spec("topics", kafka -> {})).toString())
+        .contains("KafkaTopic topics.kept", "stays in Kafka");
+
+    deployment = deploy(spec("topics", kafka -> {}));
+    topic =
+        operator.await(
+            Kind.TOPIC,
+            "topics.kept",
+            now -> now.annotation("strimzi.io/managed").equals(Optional.of("false")));
+    assertThat(deployment).isNotDone();
+    operator.conditions(topic, object("type", "Unmanaged", "status", "True"));
+
+    deployment.join();
+    assertThat(operator.resources().list(Kind.TOPIC)).isEmpty();
+  }
+
+  @Test
+  void returnsToKeptVolumesWithTheirClusterId() throws InterruptedException {
+    ReplayedOperator operator = operator("kept");
+    ClusterSpec spec = spec("kept", kafka -> kafka.storage(persistent("2Gi")));
+    StrimziDeployment first = create(spec);
+    assertThatThrownBy(
+            () ->
+                target.diff(
+                    cluster("kept")
+                        .kraft()
+                        .kafka(kafka -> kafka.brokers(3).storage(persistent("1Gi")))
+                        .build()))
+        .hasMessageContainingAll(
+            "nodes: combined controllers [0, 1, 2]", "the operator ignores other changes");
+    operator.status(operator.kafka(), object("kafkaMetadataVersion", "4.3-IV0"));
+    assertThatThrownBy(
+            () ->
+                target.diff(
+                    spec("kept", kafka -> kafka.version("4.2.1").storage(persistent("3Gi")))))
+        .hasMessageContainingAll("metadata of 4.3-IV0", "lacks allowVolumeExpansion");
+
+    CompletableFuture<Boolean> deletion =
+        begin(
+            () -> {
+              first.delete();
+              return true;
+            });
+    awaitProgress(deletion, "waiting until the operator is paused");
+    assertThat(operator.resources().list(Kind.POOL)).hasSize(1);
+    operator.confirmPause();
+    operator
+        .resources()
+        .objects(Kind.POOL)
+        .withName("kept-broker")
+        .waitUntilCondition(Objects::isNull, 3, TimeUnit.MINUTES);
+    assertThat(deletion).isNotDone();
+    operator.deletePod();
+    deletion.join();
+
+    assertThat(Observed.read(operator.resources()).resources()).isEmpty();
+    assertThatThrownBy(() -> target.attach("kept")).hasMessageContaining("not in namespace kept");
+    assertThatThrownBy(() -> target.deploy(cluster("kept").kraft(1).kafka(1).build()))
+        .hasMessageContaining("as the kept volumes have");
+    assertThatThrownBy(
+            () ->
+                target.deploy(
+                    spec("kept", kafka -> {}).toBuilder().security(security -> {}).build()))
+        .hasMessageContainingAll("kafka.storage: ephemeral", "deploy without secured(...) first");
+    recordBrokers(operator, "2");
+    assertThatThrownBy(() -> target.deploy(spec)).hasMessageContaining("deploy 2 brokers first");
+    recordBrokers(operator, "1");
+    create(spec);
+    assertThat(operator.get(Kind.POOL, "kept-broker").text("/status/clusterId"))
+        .isPresent()
+        .isEqualTo(first.plan().clusterId());
+  }
+
+  private static void createClaim(String cluster, String name) {
+    SERVER
+        .client()
+        .resource(
+            new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(cluster)
+                .withName(name)
+                .withLabels(new Names(cluster, cluster).selector())
+                .addToAnnotations(Labels.CLUSTER_ID, "AAAAAAAAAAAAAAAAAAAAAQ")
+                .endMetadata()
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withNewResources()
+                .addToRequests("storage", new Quantity("1Gi"))
+                .endResources()
+                .endSpec()
+                .build())
+        .create();
+  }
+
+  private static void assertDataAtRisk(ThrowingCallable call, String text) {
+    assertThatThrownBy(call)
+        .hasMessageContaining(text)
+        .isInstanceOfSatisfying(
+            ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.DATA_AT_RISK));
+  }
+
+  @Test
+  void keepsVolumesOfOthers() throws InterruptedException {
+    ReplayedOperator operator = operator("foreign");
+    ClusterSpec spec = spec("foreign", kafka -> kafka.storage(persistent("1Gi")));
+    StrimziDeployment deployment = create(spec);
+    createClaim("foreign", "data-0-foreign-main-0");
+    operator
+        .resources()
+        .objects(Kind.POOL)
+        .withName("foreign-broker")
+        .patch(
+            PatchContext.of(PatchType.JSON),
+            "[{\"op\": \"add\", \"path\": \"/spec/storage/volumes/-\", \"value\": {\"id\": 1, \"type\": \"persistent-claim\", \"size\": \"1Gi\"}}]");
+    assertDataAtRisk(() -> target.forceConflicts().deploy(spec), "the volumes [0, 1]");
+
+    CompletableFuture<Boolean> deletion =
+        begin(
+            () -> {
+              deployment.deleteWithVolumes();
+              return true;
+            });
+    awaitProgress(deletion, "waiting until the operator is paused");
+    operator.confirmPause();
+    operator.deletePod();
+    // This API server has no controller that removes the finalizer.
+    SERVER
+        .client()
+        .persistentVolumeClaims()
+        .inNamespace("foreign")
+        .withName("data-0-" + operator.pod())
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+    deletion.join();
+
+    assertThat(operator.resources().claims(Map.of()))
+        .singleElement()
+        .matches(
+            claim ->
+                !claim.isMarkedForDeletion()
+                    && claim.getMetadata().getName().equals("data-0-foreign-main-0"));
+    assertDataAtRisk(
+        () -> target.deploy(spec), "no node would use the kept claims data-0-foreign-main-0");
+  }
+
+  @Test
+  void continuesAfterInterruptionWhilePaused() {
+    ReplayedOperator operator = operator("resumed");
+    ClusterSpec spec = spec("resumed", kafka -> {});
+    create(spec);
+    Resource kafka = operator.kafka();
+    operator
+        .resources()
+        .objects(Kind.KAFKA)
+        .withName("resumed")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            object("metadata", object("annotations", object(Resource.PAUSE, "true"))).toString());
+    assertThatThrownBy(() -> target.deploy(spec)).hasMessageContaining("Kafka resumed is paused");
+    // As an interrupted deletion leaves it.
+    operator.resources().setPaused(kafka, true);
+    operator.confirmPause();
+
+    CompletableFuture<StrimziDeployment> deployment = deploy(spec);
+    operator.conditions(operator.awaitChange(0), ready());
+
+    assertThat(deployment.join().plan().name()).isEqualTo("resumed");
+    assertThat(target.diff(spec).isEmpty()).isTrue();
+  }
+
+  @Test
+  void refusesObjectsAndFieldsOfOthers() {
+    ReplayedOperator operator = operator("shared");
+    create(spec("shared", kafka -> {}));
+    SERVER
+        .client()
+        .resource(
+            new SecretBuilder()
+                .withNewMetadata()
+                .withName("app")
+                .withNamespace("shared")
+                .endMetadata()
+                .build())
+        .create();
+    ClusterSpec secured =
+        spec("shared", kafka -> {}).toBuilder()
+            .security(security -> security.user("app", user -> user.produce("orders")))
+            .build();
+    assertThatThrownBy(() -> target.deploy(secured)).hasMessageContaining("Secret app exists");
+
+    operator
+        .resources()
+        .objects(Kind.KAFKA)
+        .withName("shared")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            object("spec", object("kafka", object("config", object("min.insync.replicas", "2"))))
+                .toString());
+    long generation = operator.kafka().generation();
+    assertThatThrownBy(() -> target.deploy(spec("shared", kafka -> {})))
+        .hasMessageContainingAll("min.insync.replicas", "forceConflicts()");
+    CompletableFuture<StrimziDeployment> forced =
+        begin(() -> target.forceConflicts().deploy(spec("shared", kafka -> {})));
+    operator.conditions(operator.awaitChange(generation), ready());
+    forced.join();
+    assertThat(operator.kafka().text("/spec/kafka/config/min.insync.replicas")).contains("1");
+  }
+
+  private static void recordBrokers(ReplayedOperator operator, String count) {
+    SERVER
+        .client()
+        .persistentVolumeClaims()
+        .inNamespace("kept")
+        .withName("data-0-" + operator.pod())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            object("metadata", object("annotations", object(NodeRenderer.BROKERS, count)))
+                .toString());
+  }
+
+  @Test
+  void waitsForRestartsByNewLabel() throws InterruptedException {
+    ReplayedOperator operator = operator("labelled");
+    create(spec("labelled", kafka -> {}));
+    long generation = operator.kafka().generation();
+
+    CompletableFuture<StrimziDeployment> deployment =
+        deploy(spec("labelled", kafka -> {}).toBuilder().label("team", "shop").build());
+    awaitProgress(deployment, "Kafka labelled isn't reconciled yet");
+    operator.conditions(operator.awaitChange(generation), ready());
+
+    assertThat(deployment.join().plan().spec().labels()).containsKey("team");
+  }
+
+  @Test
+  void refusesBrokersBehindOneAddress() {
+    ClusterPlan plan =
+        StrimziPlanner.plan(
+            cluster("same")
+                .kraft()
+                .kafka(2)
+                .inExistingNamespace("default")
+                .expose(loadBalancerPerBroker())
+                .build(),
+            ApiVersion.V1,
+            Optional.empty(),
+            Optional.empty());
+    Names names = Names.of(plan.spec());
+    ListenerPlan listener =
+        plan.listeners().stream().filter(ListenerPlan::opensOutside).findAny().orElseThrow();
+    for (int id : plan.brokerIds()) {
+      Service service =
+          SERVER
+              .client()
+              .resource(
+                  new ServiceBuilder()
+                      .withNewMetadata()
+                      .withNamespace(names.namespace())
+                      .withName(names.service(listener.name(), listener.port(), id))
+                      .withLabels(names.selector())
+                      .endMetadata()
+                      .withNewSpec()
+                      .withType("LoadBalancer")
+                      .addNewPort()
+                      .withPort(listener.port())
+                      .endPort()
+                      .endSpec()
+                      .build())
+              .create();
+      SERVER
+          .client()
+          .resource(
+              service
+                  .edit()
+                  .editStatus()
+                  .editLoadBalancer()
+                  .addNewIngress()
+                  .withIp("192.0.2.1")
+                  .endIngress()
+                  .endLoadBalancer()
+                  .endStatus()
+                  .build())
+          .updateStatus();
+    }
+
+    assertThatThrownBy(new ExternalAddresses(SERVER.client(), plan)::requireDistinct)
+        .hasMessageContaining("192.0.2.1")
+        .hasMessageContaining("expected: a different one for each");
+  }
+
+  @Test
+  void givesUpOnPodThatKeepsCrashing() {
+    PodDiagnosis diagnosis = new PodDiagnosis(SERVER.client(), "default");
+
+    assertThat(diagnosis.hasFailed(crashed(1))).isFalse();
+    assertThat(diagnosis.hasFailed(crashed(3))).isTrue();
+    assertThat(diagnosis.of(crashed(3)).log())
+        .isEqualTo("kubectl logs -n default broker-0 -c kafka");
+  }
+
+  private static Pod crashed(int restarts) {
+    return new PodBuilder()
+        .withNewMetadata()
+        .withName("broker-0")
+        .withUid("1")
+        .endMetadata()
+        .withNewSpec()
+        .endSpec()
+        .withNewStatus()
+        .addNewContainerStatus()
+        .withName("kafka")
+        .withReady(false)
+        .withRestartCount(restarts)
+        .withNewState()
+        .withNewTerminated()
+        .withExitCode(1)
+        .endTerminated()
+        .endState()
+        .endContainerStatus()
+        .endStatus()
+        .build();
+  }
+
+  @Test
+  void logsWarningsAndShowsThemInEmptyDiff() {
+    ClusterSpec spec = spec("warned", kafka -> kafka.setting("num.io.thread", "8"));
+
+    assertThat(LoggedWarnings.during(() -> create(spec).close()))
+        .singleElement()
+        .asString()
+        .contains("such as num.io.threads");
+    assertThat(target.diff(spec).isEmpty()).isTrue();
+    assertThat(target.diff(spec).toString())
+        .startsWith("nothing to change\nwarnings\n  [PLAN-042]");
+  }
+}

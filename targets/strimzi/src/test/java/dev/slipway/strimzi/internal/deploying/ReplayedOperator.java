@@ -1,0 +1,188 @@
+package dev.slipway.strimzi.internal.deploying;
+
+import static dev.slipway.strimzi.internal.resource.Json.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.strimzi.internal.resource.Json;
+import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Writes what the operator writes, step by step as a test tells it, into an API server without
+ * kubelets.
+ */
+record ReplayedOperator(ResourceClient resources) {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  private KubernetesClient client() {
+    return resources.client();
+  }
+
+  private Names names() {
+    return resources.names();
+  }
+
+  Resource get(Kind kind, String name) {
+    return resources.get(kind, name).orElseThrow();
+  }
+
+  Resource kafka() {
+    return get(Kind.KAFKA, names().cluster());
+  }
+
+  /** Waits until a resource exists and meets a condition. */
+  Resource await(Kind kind, String name, Predicate<Resource> condition) {
+    return resources.resource(
+        kind,
+        resources
+            .objects(kind)
+            .withName(name)
+            .waitUntilCondition(
+                object -> object != null && condition.test(resources.resource(kind, object)),
+                LIMIT.toSeconds(),
+                TimeUnit.SECONDS));
+  }
+
+  void status(Resource resource, ObjectNode status) {
+    resources
+        .objects(resource.kind())
+        .withName(resource.name())
+        .subresource("status")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), object("status", status).toString());
+  }
+
+  static ObjectNode condition(String type, String status, String reason, String message) {
+    return object("type", type, "status", status, "reason", reason, "message", message);
+  }
+
+  static ObjectNode ready() {
+    return object("type", "Ready", "status", "True");
+  }
+
+  /** Writes conditions for the present generation. */
+  void conditions(Resource resource, ObjectNode... conditions) {
+    status(
+        resource,
+        object("observedGeneration", resource.generation(), "conditions", List.of(conditions)));
+  }
+
+  /** Confirms the next pause of the cluster. */
+  void confirmPause() {
+    status(
+        await(Kind.KAFKA, names().cluster(), kafka -> kafka.annotation(Resource.PAUSE).isPresent()),
+        object("conditions", List.of(object("type", "ReconciliationPaused", "status", "True"))));
+  }
+
+  /** Waits for a {@code Kafka} resource that isn't paused and has a later generation. */
+  Resource awaitChange(long generation) {
+    return await(
+        Kind.KAFKA,
+        names().cluster(),
+        kafka -> kafka.annotation(Resource.PAUSE).isEmpty() && kafka.generation() > generation);
+  }
+
+  /** Writes the status of the only pool, which the operator does before it changes pods. */
+  Resource observePool() {
+    Resource pool = get(Kind.POOL, names().pool(NodeRole.BROKER));
+    status(
+        pool,
+        object(
+            "observedGeneration",
+            pool.generation(),
+            "nodeIds",
+            IntStream.range(0, pool.json().at("/spec/replicas").asInt()).boxed().toList()));
+    return pool;
+  }
+
+  /** Creates a cluster with one node, and its claim. */
+  void create() {
+    confirmPause();
+    Resource kafka = awaitChange(0);
+    Resource pool = observePool();
+    Map<String, String> annotations =
+        Json.leaves(pool.json().at("/spec/template/persistentVolumeClaim/metadata/annotations"));
+    if (!annotations.isEmpty() && resources.claims(names().selector()).isEmpty()) {
+      client()
+          .resource(
+              new PersistentVolumeClaimBuilder()
+                  .withNewMetadata()
+                  .withName("data-0-" + pod())
+                  .withNamespace(names().namespace())
+                  .withLabels(names().selector())
+                  .withAnnotations(annotations)
+                  .endMetadata()
+                  .withNewSpec()
+                  .withAccessModes("ReadWriteOnce")
+                  .withNewResources()
+                  .addToRequests(
+                      "storage",
+                      new Quantity(pool.text("/spec/storage/volumes/0/size").orElseThrow()))
+                  .endResources()
+                  .endSpec()
+                  .build())
+          .create();
+    }
+    replacePod("Ready", "True", "", "");
+    status(kafka, object("clusterId", pool.text("/status/clusterId"), "kafkaVersion", "4.3.0"));
+    conditions(kafka, ready());
+  }
+
+  String pod() {
+    return names().pod(NodeRole.BROKER, 0);
+  }
+
+  void deletePod() {
+    client().pods().inNamespace(names().namespace()).withName(pod()).withGracePeriod(0).delete();
+  }
+
+  /** Replaces the pod of the only node by one with a condition. */
+  void replacePod(String type, String status, String reason, String message) {
+    deletePod();
+    Pod pod =
+        client()
+            .resource(
+                new PodBuilder()
+                    .withNewMetadata()
+                    .withName(pod())
+                    .withNamespace(names().namespace())
+                    .withLabels(names().selector())
+                    .addToLabels(names().selector(NodeRole.BROKER))
+                    .endMetadata()
+                    .withNewSpec()
+                    .addNewContainer()
+                    .withName("kafka")
+                    .withImage("kafka")
+                    .endContainer()
+                    .endSpec()
+                    .build())
+            .create();
+    client()
+        .resource(
+            new PodBuilder(pod)
+                .editStatus()
+                .addNewCondition()
+                .withType(type)
+                .withStatus(status)
+                .withReason(reason)
+                .withMessage(message)
+                .endCondition()
+                .endStatus()
+                .build())
+        .updateStatus();
+  }
+}
