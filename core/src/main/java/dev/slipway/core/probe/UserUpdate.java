@@ -18,6 +18,11 @@ public interface UserUpdate {
   /** Returns the password of a user; empty if it has none. */
   Optional<String> password(String user);
 
+  /** Checks whether it is recorded that Kafka has accepted the present password of a user. */
+  default boolean wasAccepted(String user) {
+    return false;
+  }
+
   /** Returns the principals of earlier plans. Those that aren't in this plan are deleted. */
   Set<String> formerPrincipals();
 

@@ -1,8 +1,8 @@
 package dev.slipway.core.problem;
 
 /**
- * An exception for requests that the Kubernetes API server rejects. The message contains the
- * object, the verb and the server's own message.
+ * An exception for changes that Slipway or the Kubernetes API server refuses. Its {@link #code()}
+ * has the kind of refusal, and its message has the object, the reason and a fix.
  */
 public final class ApplyException extends ProvisioningException {
   private static final long serialVersionUID = 1L;

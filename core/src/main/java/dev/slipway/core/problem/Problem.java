@@ -1,5 +1,7 @@
 package dev.slipway.core.problem;
 
+import dev.slipway.core.internal.text.Finding;
+
 /**
  * A problem in a specification: an error or a warning.
  *
@@ -22,16 +24,7 @@ public record Problem(
   /** Returns {@code [PLAN-004] place: value (expected: …)}, with the fix on a separate line. */
   @Override
   public String toString() {
-    return "["
-        + code.id()
-        + "] "
-        + (severity == Severity.WARNING ? "warning: " : "")
-        + place
-        + ": "
-        + value
-        + " (expected: "
-        + expectation
-        + ")\n      fix: "
-        + fix;
+    return new Finding(code.id(), severity == Severity.WARNING, place, value, expectation, fix)
+        .toString();
   }
 }

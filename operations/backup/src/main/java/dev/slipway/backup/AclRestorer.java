@@ -1,44 +1,44 @@
 package dev.slipway.backup;
 
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.verify.internal.request.Batches;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.SecurityDisabledException;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
 
 /**
  * Restores ACLs, quotas, and the settings of brokers, groups and client metrics subscriptions, as
  * far as the cluster accepts them.
  */
 final class AclRestorer {
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final List<String> notes = new ArrayList<>();
 
-  AclRestorer(Admin admin) {
-    this.admin = admin;
+  AclRestorer(KafkaRequests kafka) {
+    this.kafka = kafka;
   }
 
   /** Restores everything, and returns notes on the differences to the backup. */
-  List<String> restore(ClusterSnapshot moment, Optional<SecurityPlan> security) {
-    RestoredPermissions permissions = new RestoredPermissions(moment, security);
+  List<String> restore(ClusterSnapshot snapshot, Optional<SecurityPlan> security) {
+    RestoredPermissions permissions = new RestoredPermissions(snapshot, security);
     notes.addAll(permissions.notes());
     restoreAcls(permissions.acls());
     restoreQuotas(permissions.quotas());
-    restoreSettings(moment.brokerSettings());
-    new ConfigResources(admin, notes).restore(moment.resourceSettings());
+    restoreSettings(snapshot.brokerSettings());
+    new ConfigResources(kafka, notes).restore(snapshot.resourceSettings());
     return notes;
   }
 
@@ -60,17 +60,25 @@ final class AclRestorer {
         notes.add("ACLs: without " + acl + ", which this version of kafka-clients doesn't support");
       }
     }
-    try {
-      for (List<AclBinding> batch : Batches.of(known)) {
-        AdminCalls.of(admin.createAcls(batch).all());
-      }
-    } catch (ExecutionException e) {
-      notes.add(
-          "ACLs: "
-              + (e.getCause() instanceof SecurityDisabledException
-                  ? "none, since the cluster has no authorizer"
-                  : e.getCause()));
-    }
+    send(known, acl -> 1, batch -> kafka.admin().createAcls(batch).all())
+        .ifPresent(
+            error ->
+                notes.add(
+                    "ACLs: "
+                        + (error instanceof SecurityDisabledException
+                            ? "none, since the cluster has no authorizer"
+                            : error)));
+  }
+
+  /** Sends items, and returns Kafka's reason if it refuses them. */
+  private <T> Optional<Throwable> send(
+      List<T> items, ToIntFunction<T> records, Function<List<T>, KafkaFuture<?>> request) {
+    return Response.of(
+            () -> {
+              kafka.inBatches(items, records, request);
+              return items;
+            })
+        .refusal();
   }
 
   private static boolean allowsClusterActions(List<ClusterSnapshot.Acl> acls) {
@@ -80,7 +88,7 @@ final class AclRestorer {
   }
 
   private boolean hasAuthorizerWithoutSuperUsers() {
-    Config brokers = configOfAnyBroker(admin);
+    Config brokers = configOfAnyBroker(kafka);
     ConfigEntry authorizer = brokers.get("authorizer.class.name");
     return authorizer != null
         && authorizer.value() != null
@@ -89,19 +97,11 @@ final class AclRestorer {
   }
 
   private void restoreQuotas(List<ClusterSnapshot.Quota> quotas) {
-    if (quotas.isEmpty()) {
-      return;
-    }
-    try {
-      for (List<ClientQuotaAlteration> batch :
-          Batches.of(
-              quotas.stream().map(AclsAndQuotas::alteration).toList(),
-              quota -> quota.ops().size())) {
-        AdminCalls.of(admin.alterClientQuotas(batch).all());
-      }
-    } catch (ExecutionException e) {
-      notes.add("quotas: " + e.getCause());
-    }
+    send(
+            quotas.stream().map(AclsAndQuotas::alteration).toList(),
+            quota -> quota.ops().size(),
+            batch -> kafka.admin().alterClientQuotas(batch).all())
+        .ifPresent(error -> notes.add("quotas: " + error));
   }
 
   /**
@@ -112,7 +112,7 @@ final class AclRestorer {
     if (settings.isEmpty()) {
       return;
     }
-    Config now = configOfAnyBroker(admin);
+    Config now = configOfAnyBroker(kafka);
     settings.forEach(
         (key, value) -> {
           ConfigEntry there = now.get(key);
@@ -127,22 +127,25 @@ final class AclRestorer {
   }
 
   /** Returns all settings of an arbitrary broker, including defaults. */
-  static Config configOfAnyBroker(Admin admin) {
+  static Config configOfAnyBroker(KafkaRequests kafka) {
     Node some =
-        AdminCalls.of("brokers can't be listed", admin.describeCluster().nodes()).iterator().next();
+        kafka
+            .await("brokers can't be listed", kafka.admin().describeCluster().nodes())
+            .iterator()
+            .next();
     ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, some.idString());
-    return AdminCalls.of(
-            "settings of brokers can't be read", admin.describeConfigs(List.of(broker)).all())
+    return kafka
+        .await(
+            "settings of brokers can't be read",
+            kafka.admin().describeConfigs(List.of(broker)).all())
         .getOrDefault(broker, new Config(List.of()));
   }
 
   private void configureBrokers(String key, String value) {
     ConfigResource all = new ConfigResource(ConfigResource.Type.BROKER, "");
-    AlterConfigOp change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-    try {
-      AdminCalls.of(admin.incrementalAlterConfigs(Map.of(all, List.of(change))).all());
-    } catch (ExecutionException e) {
-      notes.add("the broker setting " + key + "=" + value + ": " + e.getCause());
-    }
+    kafka
+        .configure(all, Map.of(key, Optional.of(value)))
+        .refusal()
+        .ifPresent(error -> notes.add("the broker setting " + key + "=" + value + ": " + error));
   }
 }

@@ -1,9 +1,12 @@
 package dev.slipway.backup;
 
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -26,8 +29,8 @@ final class BackupClientFactory {
     this.settings = settings;
   }
 
-  Admin admin() {
-    return KafkaClients.making(() -> Admin.create(settings));
+  KafkaRequests admin() {
+    return KafkaRequests.open(settings).eachWithin(Timeout.adaptive(Duration.ofMinutes(1)));
   }
 
   /** Creates a consumer that reads only committed records and belongs to no group. */
@@ -67,5 +70,12 @@ final class BackupClientFactory {
     config.put("buffer.memory", Math.max(64L * MEBIBYTE, 2L * largest));
     return KafkaClients.making(
         () -> new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer()));
+  }
+
+  /** Returns the message of a failure, which says so if this thread was interrupted. */
+  static String reason(RuntimeException failure) {
+    return KafkaErrors.root(failure) instanceof InterruptedException
+        ? "interrupted; repeat the call to continue"
+        : String.valueOf(failure.getMessage());
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** The files of one backup. */
 final class BackupFiles {
-  private static final String MOMENT = "moment.json";
+  private static final String MOMENT = "snapshot.json";
   private static final String FINISH = "backup.json";
   private static final ObjectMapper JSON =
       JsonMapper.builder()
@@ -33,22 +33,22 @@ final class BackupFiles {
   }
 
   /** Returns the snapshot of the backup in this store, or an empty result if there is none. */
-  Optional<ClusterSnapshot> moment() throws IOException {
+  Optional<ClusterSnapshot> snapshot() throws IOException {
     Set<String> names = store.names();
     if (!names.contains(MOMENT)) {
       return Optional.empty();
     }
-    ClusterSnapshot moment = read(MOMENT, ClusterSnapshot.class);
-    if (moment.format() != ClusterSnapshot.FORMAT) {
+    ClusterSnapshot snapshot = read(MOMENT, ClusterSnapshot.class);
+    if (snapshot.format() != ClusterSnapshot.FORMAT) {
       throw new BackupException(
           "%s has a backup of format %d (expected: %d); use the version of Slipway that created it"
-              .formatted(store, moment.format(), ClusterSnapshot.FORMAT));
+              .formatted(store, snapshot.format(), ClusterSnapshot.FORMAT));
     }
-    return Optional.of(moment);
+    return Optional.of(snapshot);
   }
 
-  void begin(ClusterSnapshot moment) throws IOException {
-    write(MOMENT, moment);
+  void begin(ClusterSnapshot snapshot) throws IOException {
+    write(MOMENT, snapshot);
   }
 
   boolean isFinished() throws IOException {

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 /** Reads a finished backup whose checksums are correct. */
 final class BackupReader {
   private final BackupFiles files;
-  private final ClusterSnapshot moment;
+  private final ClusterSnapshot snapshot;
   private final List<RecordFile> parts;
   private final BackupManifest finish;
 
   private BackupReader(
-      BackupFiles files, ClusterSnapshot moment, List<RecordFile> parts, BackupManifest finish) {
+      BackupFiles files, ClusterSnapshot snapshot, List<RecordFile> parts, BackupManifest finish) {
     this.files = files;
-    this.moment = moment;
+    this.snapshot = snapshot;
     this.parts = parts;
     this.finish = finish;
   }
@@ -29,16 +29,16 @@ final class BackupReader {
    */
   static BackupReader in(BackupStore store) throws IOException {
     BackupFiles files = new BackupFiles(store);
-    ClusterSnapshot moment =
+    ClusterSnapshot snapshot =
         files
-            .moment()
+            .snapshot()
             .orElseThrow(() -> new BackupException(store + " has no backup (expected: one)"));
     if (!files.isFinished()) {
       throw new BackupException(
           "%s has an unfinished backup of cluster '%s'\n  fix: repeat the backup to the same place"
-              .formatted(store, moment.cluster()));
+              .formatted(store, snapshot.cluster()));
     }
-    BackupReader backup = new BackupReader(files, moment, files.parts(), files.finish());
+    BackupReader backup = new BackupReader(files, snapshot, files.parts(), files.finish());
     backup.check();
     return backup;
   }
@@ -61,8 +61,8 @@ final class BackupReader {
     return new BackupException(files + " is damaged: " + what);
   }
 
-  ClusterSnapshot moment() {
-    return moment;
+  ClusterSnapshot snapshot() {
+    return snapshot;
   }
 
   long records() {
@@ -75,7 +75,7 @@ final class BackupReader {
 
   /** Returns a report with the notes of the backup and further notes. */
   BackupReport report(List<String> notes) {
-    return moment.report(parts, Stream.concat(finish.notes().stream(), notes.stream()).toList());
+    return snapshot.report(parts, Stream.concat(finish.notes().stream(), notes.stream()).toList());
   }
 
   /** Passes each record file to a reader, in their order. */

@@ -5,10 +5,12 @@ import dev.slipway.backup.ClusterSnapshot.GroupOffset;
 import dev.slipway.backup.ClusterSnapshot.Quota;
 import dev.slipway.backup.ClusterSnapshot.ResourceSettings;
 import dev.slipway.backup.ClusterSnapshot.Topic;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ConsumerGroupListing;
@@ -34,8 +34,8 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 
 /** Reads the complete state of a cluster, except its records. */
 final class ClusterSnapshotReader {
-  private final Admin admin;
-  private final TopicReader topicReader;
+  private final KafkaRequests kafka;
+  private final SnapshotTopics topicReader;
 
   /**
    * Notes on data that can't be backed up. No client can read or write the first two, and clients
@@ -49,19 +49,19 @@ final class ClusterSnapshotReader {
               "offsets of applications with the Kafka Streams protocol (KIP-1071)",
               "offsets of share groups (KIP-932)"));
 
-  ClusterSnapshotReader(Admin admin) {
-    this.admin = admin;
-    this.topicReader = new TopicReader(admin, notes);
+  ClusterSnapshotReader(KafkaRequests kafka) {
+    this.kafka = kafka;
+    this.topicReader = new SnapshotTopics(kafka, notes);
   }
 
-  TopicReader topics() {
+  SnapshotTopics topics() {
     return topicReader;
   }
 
   /**
    * Reads the state. Group offsets are read first, so that none is beyond the end of its partition.
    */
-  ClusterSnapshot moment(String cluster, Optional<Set<String>> specifiedUsers) {
+  ClusterSnapshot snapshot(String cluster, Optional<Set<String>> specifiedUsers) {
     List<GroupOffset> offsets = offsets();
     List<Topic> topics = topicReader.topics();
     Map<String, Integer> partitions =
@@ -70,7 +70,7 @@ final class ClusterSnapshotReader {
     noteUnauthorizedTopics(acls, partitions.keySet());
     List<Quota> quotas = quotas();
     Map<String, String> brokers = brokerSettings();
-    List<ResourceSettings> resources = new ConfigResources(admin, notes).read();
+    List<ResourceSettings> resources = new ConfigResources(kafka, notes).read();
     passwords();
     return new ClusterSnapshot(
         ClusterSnapshot.FORMAT,
@@ -93,21 +93,23 @@ final class ClusterSnapshotReader {
   }
 
   String clusterId() {
-    return AdminCalls.of("the cluster's id can't be read", admin.describeCluster().clusterId());
+    return kafka.await(
+        "the cluster's id can't be read", kafka.admin().describeCluster().clusterId());
   }
 
   private List<GroupOffset> offsets() {
     Map<String, KafkaFuture<Map<TopicPartition, OffsetAndMetadata>>> requested = new TreeMap<>();
     for (ConsumerGroupListing group :
-        AdminCalls.of("consumer groups can't be listed", admin.listConsumerGroups().all())) {
+        kafka.await("consumer groups can't be listed", kafka.admin().listConsumerGroups().all())) {
       requested.put(
           group.groupId(),
-          admin.listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata());
+          kafka.admin().listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata());
     }
     List<GroupOffset> offsets = new ArrayList<>();
     requested.forEach(
         (group, answer) ->
-            AdminCalls.of("offsets of group " + group + " can't be read", answer)
+            kafka
+                .await("offsets of group " + group + " can't be read", answer)
                 .forEach(
                     (partition, offset) -> {
                       if (offset != null) {
@@ -126,24 +128,31 @@ final class ClusterSnapshotReader {
   private Map<String, String> brokerSettings() {
     ConfigResource all = new ConfigResource(ConfigResource.Type.BROKER, "");
     Config config =
-        AdminCalls.of(
-                "settings of brokers can't be read", admin.describeConfigs(List.of(all)).all())
+        kafka
+            .await(
+                "settings of brokers can't be read",
+                kafka.admin().describeConfigs(List.of(all)).all())
             .getOrDefault(all, new Config(List.of()));
     return topicReader.own(
         config, entry -> entry.source() == ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
   }
 
   private List<Acl> acls() {
-    try {
-      return AdminCalls.of(admin.describeAcls(AclBindingFilter.ANY).values()).stream()
-          .map(AclsAndQuotas::acl)
-          .toList();
-    } catch (ExecutionException e) {
-      if (!(e.getCause() instanceof SecurityDisabledException)) {
-        notes.add("ACLs: " + e.getCause());
-      }
-      return List.of();
+    return optional("ACLs", kafka.admin().describeAcls(AclBindingFilter.ANY).values())
+        .orElse(List.of())
+        .stream()
+        .map(AclsAndQuotas::acl)
+        .toList();
+  }
+
+  /** Returns a result, or adds a note if Kafka refuses it. A cluster may also lack such things. */
+  private <T> Optional<T> optional(String what, KafkaFuture<T> request) {
+    Response<T> response = kafka.response(request);
+    if (!response.is(SecurityDisabledException.class)
+        && !response.is(UnsupportedVersionException.class)) {
+      response.refusal().ifPresent(error -> notes.add(what + ": " + error));
     }
+    return response.value();
   }
 
   /**
@@ -157,49 +166,36 @@ final class ClusterSnapshotReader {
         .map(Acl::name)
         .filter(topic -> !topic.equals("*") && !seen.contains(topic))
         .forEach(named::add);
-    admin
-        .describeTopics(named)
-        .topicNameValues()
+    new TopicReader(kafka)
+        .responses(named)
         .forEach(
-            (topic, answer) -> {
-              try {
-                AdminCalls.of(answer);
-              } catch (ExecutionException e) {
-                if (e.getCause() instanceof TopicAuthorizationException) {
-                  notes.add(
-                      "topic "
-                          + topic
-                          + ", if it exists: this client is not authorized to describe it");
-                }
+            (topic, response) -> {
+              if (response.is(TopicAuthorizationException.class)) {
+                notes.add(
+                    "topic "
+                        + topic
+                        + ", if it exists: this client is not authorized to describe it");
               }
             });
   }
 
   private List<Quota> quotas() {
-    try {
-      return AdminCalls.of(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
-          .entrySet()
-          .stream()
-          .map(quota -> AclsAndQuotas.quota(quota.getKey(), quota.getValue()))
-          .sorted(Comparator.comparing(quota -> quota.entity().toString()))
-          .toList();
-    } catch (ExecutionException e) {
-      notes.add("quotas: " + e.getCause());
-      return List.of();
-    }
+    return optional(
+            "quotas", kafka.admin().describeClientQuotas(ClientQuotaFilter.all()).entities())
+        .orElse(Map.of())
+        .entrySet()
+        .stream()
+        .map(quota -> AclsAndQuotas.quota(quota.getKey(), quota.getValue()))
+        .sorted(Comparator.comparing(quota -> quota.entity().toString()))
+        .toList();
   }
 
   private void passwords() {
-    try {
-      Map<String, Object> users =
-          new LinkedHashMap<>(AdminCalls.of(admin.describeUserScramCredentials().all()));
-      if (!users.isEmpty()) {
-        notes.add("passwords (SCRAM) of " + users.keySet() + ", which Kafka doesn't return");
-      }
-    } catch (ExecutionException e) {
-      if (!(e.getCause() instanceof UnsupportedVersionException)) {
-        notes.add("passwords (SCRAM): " + e.getCause());
-      }
-    }
+    optional("passwords (SCRAM)", kafka.admin().describeUserScramCredentials().all())
+        .filter(users -> !users.isEmpty())
+        .ifPresent(
+            users ->
+                notes.add(
+                    "passwords (SCRAM) of " + users.keySet() + ", which Kafka doesn't return"));
   }
 }

@@ -1,16 +1,16 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.ResourceSettings;
-import java.lang.reflect.InvocationTargetException;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.KafkaFuture;
@@ -25,7 +25,7 @@ final class ConfigResources {
   private static final String GROUP = "GROUP";
   private static final String SUBSCRIPTION = "CLIENT_METRICS";
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final List<String> notes;
 
   /**
@@ -33,63 +33,68 @@ final class ConfigResources {
    *
    * @param notes receives notes on settings that can't be read or restored
    */
-  ConfigResources(Admin admin, List<String> notes) {
-    this.admin = admin;
+  ConfigResources(KafkaRequests kafka, List<String> notes) {
+    this.kafka = kafka;
     this.notes = notes;
   }
 
   List<ResourceSettings> read() {
-    List<ConfigResource> found = new ArrayList<>();
+    List<ConfigResource> found = new ArrayList<>(groups());
+    found.addAll(subscriptions());
+    Map<ConfigResource, Config> described =
+        kafka
+            .response(kafka.admin().describeConfigs(found).all())
+            .orElse(
+                error -> {
+                  notes.add("settings of groups and client metrics subscriptions: " + error);
+                  return Map.of();
+                });
+    return described.entrySet().stream()
+        .map(resource -> settings(resource.getKey(), resource.getValue()))
+        .sorted(Comparator.comparing(ResourceSettings::type).thenComparing(ResourceSettings::name))
+        .toList();
+  }
+
+  private List<ConfigResource> groups() {
+    Throwable error;
     try {
-      found.addAll(groups());
-    } catch (ExecutionException e) {
-      notes.add(
-          e.getCause() instanceof UnsupportedVersionException
-              ? "settings of groups (KIP-848): Kafka and kafka-clients list them from 4.1 on"
-              : "settings of groups: " + e.getCause());
-    }
-    try {
-      found.addAll(subscriptions());
-    } catch (ExecutionException e) {
-      // Brokers that don't support subscriptions have none.
-      if (!(e.getCause() instanceof UnsupportedVersionException)) {
-        notes.add("client metrics subscriptions: " + e.getCause());
+      Object listed = Admin.class.getMethod("listConfigResources").invoke(kafka.admin());
+      Response<?> response =
+          kafka.response((KafkaFuture<?>) listed.getClass().getMethod("all").invoke(listed));
+      if (response.error().isEmpty()) {
+        return ((Collection<?>) response.get())
+            .stream()
+                .map(ConfigResource.class::cast)
+                .filter(resource -> resource.type().name().equals(GROUP))
+                .toList();
       }
+      error = response.error().get();
+    } catch (ReflectiveOperationException e) {
+      error = e;
+    }
+    notes.add(
+        error instanceof UnsupportedVersionException || error instanceof NoSuchMethodException
+            ? "settings of groups (KIP-848): Kafka and kafka-clients list them from 4.1 on"
+            : "settings of groups: " + error);
+    return List.of();
+  }
+
+  private List<ConfigResource> subscriptions() {
+    try {
+      var response = kafka.response(kafka.admin().listClientMetricsResources().all());
+      // Brokers that don't support subscriptions have none.
+      response
+          .error()
+          .filter(error -> !(error instanceof UnsupportedVersionException))
+          .ifPresent(error -> notes.add("client metrics subscriptions: " + error));
+      return response.value().stream()
+          .flatMap(Collection::stream)
+          .map(listed -> new ConfigResource(ConfigResource.Type.CLIENT_METRICS, listed.name()))
+          .toList();
     } catch (LinkageError e) {
       notes.add("client metrics subscriptions (KIP-714): kafka-clients list them from 3.7 on");
-    }
-    try {
-      return AdminCalls.of(admin.describeConfigs(found).all()).entrySet().stream()
-          .map(described -> settings(described.getKey(), described.getValue()))
-          .sorted(
-              Comparator.comparing(ResourceSettings::type).thenComparing(ResourceSettings::name))
-          .toList();
-    } catch (ExecutionException e) {
-      notes.add("settings of groups and client metrics subscriptions: " + e.getCause());
       return List.of();
     }
-  }
-
-  private List<ConfigResource> groups() throws ExecutionException {
-    try {
-      Object listed = Admin.class.getMethod("listConfigResources").invoke(admin);
-      Object all = listed.getClass().getMethod("all").invoke(listed);
-      return ((Collection<?>) AdminCalls.of((KafkaFuture<?>) all))
-          .stream()
-              .map(ConfigResource.class::cast)
-              .filter(resource -> resource.type().name().equals(GROUP))
-              .toList();
-    } catch (NoSuchMethodException before41) {
-      throw new ExecutionException(new UnsupportedVersionException("kafka-clients", before41));
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new ExecutionException(e);
-    }
-  }
-
-  private List<ConfigResource> subscriptions() throws ExecutionException {
-    return AdminCalls.of(admin.listClientMetricsResources().all()).stream()
-        .map(listed -> new ConfigResource(ConfigResource.Type.CLIENT_METRICS, listed.name()))
-        .toList();
   }
 
   private static ResourceSettings settings(ConfigResource resource, Config config) {
@@ -110,16 +115,14 @@ final class ConfigResources {
       try {
         ConfigResource resource =
             new ConfigResource(ConfigResource.Type.valueOf(one.type()), one.name());
-        List<AlterConfigOp> changes =
-            one.settings().entrySet().stream()
-                .map(setting -> new ConfigEntry(setting.getKey(), setting.getValue()))
-                .map(setting -> new AlterConfigOp(setting, AlterConfigOp.OpType.SET))
-                .toList();
-        AdminCalls.of(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
+        Map<String, Optional<String>> changes = new TreeMap<>();
+        one.settings().forEach((name, value) -> changes.put(name, Optional.of(value)));
+        kafka
+            .configure(resource, changes)
+            .refusal()
+            .ifPresent(error -> notes.add(place + ": " + error));
       } catch (IllegalArgumentException e) {
         notes.add(place + ": this version of kafka-clients doesn't support them");
-      } catch (ExecutionException e) {
-        notes.add(place + ": " + e.getCause());
       }
     }
   }

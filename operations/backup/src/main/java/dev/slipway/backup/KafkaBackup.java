@@ -4,7 +4,10 @@ import dev.slipway.core.backup.Backup;
 import dev.slipway.core.backup.BackupProgress;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
+import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
+import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 
 /** Writes a backup of a cluster. */
@@ -55,20 +57,23 @@ final class KafkaBackup implements Backup {
     } catch (IOException e) {
       throw new BackupException(
           "Cluster '%s': the backup in %s can't be written: %s".formatted(cluster, store, e), e);
-    } catch (BackupException | KafkaException e) {
-      throw new BackupException("Cluster '" + cluster + "': " + e.getMessage(), e);
+    } catch (BackupException
+        | KafkaException
+        | RequestRefusedException
+        | BrokersUnavailableException e) {
+      throw new BackupException("Cluster '" + cluster + "': " + BackupClientFactory.reason(e), e);
     }
   }
 
   private BackupReport write(BackupStore store) throws IOException {
     BackupFiles files = new BackupFiles(store);
-    try (Admin admin = clients.admin();
+    try (KafkaRequests kafka = clients.admin();
         var consumer = clients.consumer()) {
-      ClusterSnapshotReader snapshotReader = new ClusterSnapshotReader(admin);
-      Optional<ClusterSnapshot> begun = files.moment();
-      ClusterSnapshot moment = moment(files, begun, snapshotReader);
+      ClusterSnapshotReader snapshotReader = new ClusterSnapshotReader(kafka);
+      Optional<ClusterSnapshot> begun = files.snapshot();
+      ClusterSnapshot snapshot = snapshot(files, begun, snapshotReader);
       PartitionReader nothing = new PartitionReader(consumer, Map.of(), Map.of());
-      return new RecordExporter(files, moment, snapshotReader.topics(), nothing, listener)
+      return new RecordExporter(files, snapshot, snapshotReader.topics(), nothing, listener)
           .run(begun.isPresent());
     }
   }
@@ -77,7 +82,7 @@ final class KafkaBackup implements Backup {
    * Returns the snapshot of the unfinished backup in the store, or else a new snapshot of the
    * cluster.
    */
-  private ClusterSnapshot moment(
+  private ClusterSnapshot snapshot(
       BackupFiles files, Optional<ClusterSnapshot> begun, ClusterSnapshotReader snapshotReader)
       throws IOException {
     if (files.isFinished()) {
@@ -86,7 +91,7 @@ final class KafkaBackup implements Backup {
               .formatted(files));
     }
     if (begun.isEmpty()) {
-      ClusterSnapshot now = snapshotReader.moment(cluster, specifiedUsers);
+      ClusterSnapshot now = snapshotReader.snapshot(cluster, specifiedUsers);
       files.begin(now);
       return now;
     }

@@ -6,7 +6,10 @@ import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.backup.Restore;
 import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
+import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,10 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Restores a backup into a cluster. */
 final class KafkaRestore implements Restore {
@@ -54,22 +57,25 @@ final class KafkaRestore implements Restore {
   public BackupReport from(BackupStore store) {
     try {
       BackupReader backup = BackupReader.in(store);
-      try (Admin admin = clients.admin();
+      try (KafkaRequests kafka = clients.admin();
           var consumer = clients.consumer()) {
-        TopicRestorer topics = new TopicRestorer(admin, consumer, clients, backup.moment());
+        TopicRestorer topics = new TopicRestorer(kafka, consumer, clients, backup.snapshot());
         OffsetTranslator translation = write(backup, topics.prepare());
         topics.requireAlone(translation.counts());
-        restoreOffsets(admin, backup.moment(), translation);
+        restoreOffsets(kafka, backup.snapshot(), translation);
         List<String> notes = new ArrayList<>(topics.applyFinalSettings());
         // ACLs come last, because they can restrict this client.
-        notes.addAll(new AclRestorer(admin).restore(backup.moment(), security));
+        notes.addAll(new AclRestorer(kafka).restore(backup.snapshot(), security));
         topics.finish();
         return backup.report(notes);
       }
     } catch (IOException e) {
       throw unread(store, e);
-    } catch (BackupException | KafkaException e) {
-      throw new BackupException("Cluster '" + cluster + "': " + e.getMessage(), e);
+    } catch (BackupException
+        | KafkaException
+        | RequestRefusedException
+        | BrokersUnavailableException e) {
+      throw new BackupException("Cluster '" + cluster + "': " + BackupClientFactory.reason(e), e);
     }
   }
 
@@ -78,7 +84,7 @@ final class KafkaRestore implements Restore {
   }
 
   private OffsetTranslator write(BackupReader backup, RestoreProgress earlier) throws IOException {
-    OffsetTranslator translation = new OffsetTranslator(backup.moment().offsets());
+    OffsetTranslator translation = new OffsetTranslator(backup.snapshot().offsets());
     var producer = clients.producer(backup.largest());
     try {
       ProgressReporter progress =
@@ -96,10 +102,10 @@ final class KafkaRestore implements Restore {
   }
 
   private static void restoreOffsets(
-      Admin admin, ClusterSnapshot moment, OffsetTranslator translation) {
+      KafkaRequests kafka, ClusterSnapshot snapshot, OffsetTranslator translation) {
     Map<String, Map<TopicPartition, OffsetAndMetadata>> byGroup = new TreeMap<>();
-    for (GroupOffset offset : moment.offsets()) {
-      if (moment.ends().containsKey(offset.of())) {
+    for (GroupOffset offset : snapshot.offsets()) {
+      if (snapshot.ends().containsKey(offset.of())) {
         byGroup
             .computeIfAbsent(offset.group(), group -> new HashMap<>())
             .put(offset.of(), new OffsetAndMetadata(translation.of(offset), offset.metadata()));
@@ -107,11 +113,14 @@ final class KafkaRestore implements Restore {
     }
     byGroup.forEach(
         (group, its) ->
-            AdminCalls.ofNewTopics(
-                "offsets of group "
-                    + group
-                    + " can't be set (expected: an empty group); restore again to continue",
-                () -> admin.alterConsumerGroupOffsets(group, its).all()));
+            kafka
+                .retry(
+                    UnknownTopicOrPartitionException.class,
+                    () -> kafka.await(kafka.admin().alterConsumerGroupOffsets(group, its).all()))
+                .get(
+                    "offsets of group "
+                        + group
+                        + " can't be set (expected: an empty group); restore again to continue"));
   }
 
   @Override
@@ -121,7 +130,7 @@ final class KafkaRestore implements Restore {
       try (var consumer = clients.consumer()) {
         return PartitionDigest.differences(
             PartitionDigest.of(backup),
-            PartitionDigest.of(consumer, backup.moment().ends().keySet()));
+            PartitionDigest.of(consumer, backup.snapshot().ends().keySet()));
       }
     } catch (IOException e) {
       throw unread(store, e);

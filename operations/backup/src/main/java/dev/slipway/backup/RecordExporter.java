@@ -25,8 +25,8 @@ final class RecordExporter {
   private static final long PART = 64L << 20;
 
   private final BackupFiles files;
-  private final ClusterSnapshot moment;
-  private final TopicReader topicReader;
+  private final ClusterSnapshot snapshot;
+  private final SnapshotTopics topicReader;
   private final List<RecordFile> parts;
   private final ProgressReporter progress;
   private final Set<String> notes = new TreeSet<>();
@@ -42,18 +42,18 @@ final class RecordExporter {
    */
   RecordExporter(
       BackupFiles files,
-      ClusterSnapshot moment,
-      TopicReader topicReader,
+      ClusterSnapshot snapshot,
+      SnapshotTopics topicReader,
       PartitionReader nothing,
       Consumer<BackupProgress> listener)
       throws IOException {
     this.files = files;
-    this.moment = moment;
+    this.snapshot = snapshot;
     this.topicReader = topicReader;
     this.parts = new ArrayList<>(files.parts());
     this.reader = nothing;
-    this.later = left(moment.ends());
-    this.progress = new ProgressReporter(listener, moment.length(), () -> reader.left() + later);
+    this.later = left(snapshot.ends());
+    this.progress = new ProgressReporter(listener, snapshot.length(), () -> reader.left() + later);
     if (!parts.isEmpty()) {
       notes.addAll(parts.get(parts.size() - 1).notes());
     }
@@ -68,7 +68,7 @@ final class RecordExporter {
 
   /** Returns the next offset to read of each partition. */
   private Map<TopicPartition, Long> next() {
-    Map<TopicPartition, Long> next = moment.firsts();
+    Map<TopicPartition, Long> next = snapshot.firsts();
     parts.forEach(
         part -> part.next().forEach((each, at) -> next.put(PartitionNames.parse(each), at)));
     return next;
@@ -80,13 +80,13 @@ final class RecordExporter {
    * @param goesOn whether an earlier run has started this backup
    */
   BackupReport run(boolean goesOn) throws IOException {
-    Map<TopicPartition, Long> others = moment.ends();
+    Map<TopicPartition, Long> others = snapshot.ends();
     if (goesOn) {
       for (String topic : noteRecreatedTopics()) {
         others.keySet().removeIf(partition -> partition.topic().equals(topic));
       }
     }
-    Map<TopicPartition, Long> compacted = moment.endsOfCompacted();
+    Map<TopicPartition, Long> compacted = snapshot.endsOfCompacted();
     compacted.keySet().retainAll(others.keySet());
     others.keySet().removeAll(compacted.keySet());
     boolean othersHaveBegun =
@@ -106,13 +106,13 @@ final class RecordExporter {
     noteRecreatedTopics();
     files.finish(
         new BackupManifest(parts.stream().map(RecordFile::file).toList(), List.copyOf(notes)));
-    return moment.report(parts, List.copyOf(notes));
+    return snapshot.report(parts, List.copyOf(notes));
   }
 
   /** Adds a note if Kafka may have deleted tombstones of deleted keys during the backup. */
   private void noteExpiredTombstones() {
-    Duration since = Duration.between(Instant.parse(moment.at()), Instant.now());
-    List<String> expired = moment.withExpiredTombstones(since);
+    Duration since = Duration.between(Instant.parse(snapshot.at()), Instant.now());
+    List<String> expired = snapshot.withExpiredTombstones(since);
     if (!expired.isEmpty()) {
       notes.add(
           "reading took longer than delete.retention.ms of "
@@ -122,7 +122,7 @@ final class RecordExporter {
   }
 
   private List<String> noteRecreatedTopics() {
-    List<String> anew = topicReader.recreatedSince(moment);
+    List<String> anew = topicReader.recreatedSince(snapshot);
     for (String topic : anew) {
       notes.add(
           topic

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,19 +15,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.record.TimestampType;
 
 /**
@@ -32,7 +32,10 @@ import org.apache.kafka.common.record.TimestampType;
  * the settings that existing topics get back at the end.
  */
 record RestoreMarker(
-    String name, Admin admin, Consumer<byte[], byte[]> consumer, BackupClientFactory clients) {
+    String name,
+    KafkaRequests kafka,
+    Consumer<byte[], byte[]> consumer,
+    BackupClientFactory clients) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
@@ -94,18 +97,13 @@ record RestoreMarker(
   }
 
   private void awaitTimestamps(Producer<byte[], byte[]> producer, TimestampType type) {
-    AdminCalls.ofNewTopics(
-        "settings of " + name + " can't be changed",
-        () ->
-            admin
-                .incrementalAlterConfigs(
-                    Map.of(
-                        new ConfigResource(ConfigResource.Type.TOPIC, name),
-                        List.of(
-                            new AlterConfigOp(
-                                new ConfigEntry("message.timestamp.type", type.name),
-                                AlterConfigOp.OpType.SET))))
-                .all());
+    Map<String, Optional<String>> setting =
+        Map.of("message.timestamp.type", Optional.of(type.name));
+    kafka
+        .retry(
+            UnknownTopicOrPartitionException.class,
+            () -> kafka.configure(TopicReader.resource(name), setting).get())
+        .get("settings of " + name + " can't be changed");
     Deadline limit = Deadline.adaptive(LIMIT);
     long own = Instant.now().minus(LIMIT).toEpochMilli();
     for (PartitionInfo partition : producer.partitionsFor(name)) {
@@ -125,13 +123,6 @@ record RestoreMarker(
   }
 
   private RecordMetadata await(Future<RecordMetadata> sent) {
-    try {
-      return sent.get();
-    } catch (ExecutionException e) {
-      throw new BackupException(name + " can't be written: " + e.getCause(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new BackupException("interrupted; repeat the call to continue", e);
-    }
+    return Response.await(sent, Deadline.never()).get(name + " can't be written");
   }
 }

@@ -19,13 +19,13 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
  * The ACLs and quotas of a backup that a cluster gets. A secured one gets only those of users that
  * no specification manages: its own may have withdrawn the others.
  */
-record RestoredPermissions(ClusterSnapshot moment, Optional<SecurityPlan> security) {
+record RestoredPermissions(ClusterSnapshot snapshot, Optional<SecurityPlan> security) {
   private static final String USER = "User:";
   private static final int MOST_NAMES = 20;
 
   List<Acl> acls() {
     Predicate<String> isRestored = isRestored();
-    return moment.rights().stream()
+    return snapshot.rights().stream()
         .filter(acl -> isRestored.test(acl.principal()) || isDeniedToAll(acl))
         .toList();
   }
@@ -39,7 +39,9 @@ record RestoredPermissions(ClusterSnapshot moment, Optional<SecurityPlan> securi
 
   List<Quota> quotas() {
     Predicate<String> isRestored = isRestored();
-    return moment.quotas().stream().filter(quota -> principal(quota).allMatch(isRestored)).toList();
+    return snapshot.quotas().stream()
+        .filter(quota -> principal(quota).allMatch(isRestored))
+        .toList();
   }
 
   private static Stream<String> principal(Quota quota) {
@@ -49,7 +51,7 @@ record RestoredPermissions(ClusterSnapshot moment, Optional<SecurityPlan> securi
   }
 
   private Predicate<String> isRestored() {
-    List<String> specified = moment.specifiedUsers();
+    List<String> specified = snapshot.specifiedUsers();
     if (security.isEmpty()) {
       return principal -> true;
     }
@@ -73,18 +75,18 @@ record RestoredPermissions(ClusterSnapshot moment, Optional<SecurityPlan> securi
     }
     Map<Boolean, List<String>> principals =
         Stream.concat(
-                moment.rights().stream().map(Acl::principal),
-                moment.quotas().stream().flatMap(RestoredPermissions::principal))
+                snapshot.rights().stream().map(Acl::principal),
+                snapshot.quotas().stream().flatMap(RestoredPermissions::principal))
             .distinct()
             .sorted()
             .collect(Collectors.partitioningBy(isRestored()));
     return Stream.concat(
             note(
                 "ACLs and quotas: without those of %s, since the specification decides on them"
-                    + (moment.rights().stream().anyMatch(this::isDeniedToAll)
+                    + (snapshot.rights().stream().anyMatch(this::isDeniedToAll)
                         ? "; what is denied to User:* stays denied"
                         : "")
-                    + (moment.specifiedUsers() == null
+                    + (snapshot.specifiedUsers() == null
                         ? "; this backup doesn't record which users were specified"
                         : ""),
                 principals.getOrDefault(false, List.of())),

@@ -1,7 +1,9 @@
 package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Topic;
-import dev.slipway.core.problem.BackupException;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,20 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * The settings of topics during and after a restore. Until all records are restored, the topics
@@ -51,17 +53,17 @@ final class RestoredTopicSettings {
           "retention.ms",
           "-1");
 
-  private final Admin admin;
-  private final ClusterSnapshot moment;
+  private final KafkaRequests kafka;
+  private final ClusterSnapshot snapshot;
   private final RestoreMarker marker;
   private final List<String> notes = new ArrayList<>();
 
   /** The own settings of the topics that existed before the restore, as far as it changes them. */
   private final Map<String, Map<String, String>> existing = new HashMap<>();
 
-  RestoredTopicSettings(Admin admin, ClusterSnapshot moment, RestoreMarker marker) {
-    this.admin = admin;
-    this.moment = moment;
+  RestoredTopicSettings(KafkaRequests kafka, ClusterSnapshot snapshot, RestoreMarker marker) {
+    this.kafka = kafka;
+    this.snapshot = snapshot;
     this.marker = marker;
   }
 
@@ -70,7 +72,7 @@ final class RestoredTopicSettings {
    * of Kafka; each has an equivalent broker setting.
    */
   Map<String, String> temporary() {
-    Config broker = AclRestorer.configOfAnyBroker(admin);
+    Config broker = AclRestorer.configOfAnyBroker(kafka);
     Map<String, String> keeping = new TreeMap<>(KEEPING);
     keeping
         .keySet()
@@ -120,9 +122,9 @@ final class RestoredTopicSettings {
         () ->
             changed.forEach(
                 topic ->
-                    AdminCalls.of(
+                    kafka.await(
                         "settings of " + topic.name() + " can't be changed",
-                        admin.incrementalAlterConfigs(Map.of(topic, changes)).all())));
+                        kafka.admin().incrementalAlterConfigs(Map.of(topic, changes)).all())));
   }
 
   /**
@@ -135,15 +137,15 @@ final class RestoredTopicSettings {
     ConfigResource mark = new ConfigResource(ConfigResource.Type.TOPIC, marker.name());
     Map<ConfigResource, Config> settings =
         settings(
-            Stream.concat(Stream.of(marker.name()), moment.topics().stream().map(Topic::name))
+            Stream.concat(Stream.of(marker.name()), snapshot.topics().stream().map(Topic::name))
                 .toList());
-    Config broker = AclRestorer.configOfAnyBroker(admin);
+    Config broker = AclRestorer.configOfAnyBroker(kafka);
     Set<String> known =
         settings.getOrDefault(mark, new Config(List.of())).entries().stream()
             .map(ConfigEntry::name)
             .collect(Collectors.toSet());
     Map<String, String> keeping = temporary();
-    for (Topic topic : moment.topics()) {
+    for (Topic topic : snapshot.topics()) {
       ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
       Map<String, String> former = existing.get(topic.name());
       if (former != null) {
@@ -198,7 +200,7 @@ final class RestoredTopicSettings {
             .orElse(-1L);
     if (policy.contains("delete")
         && retention >= 0
-        && Instant.parse(moment.at()).plusMillis(retention).isBefore(Instant.now())) {
+        && Instant.parse(snapshot.at()).plusMillis(retention).isBefore(Instant.now())) {
       notes.add(
           "%s has a retention.ms of %d, and all of its records are older: brokers delete them soon, unless you increase it"
               .formatted(topic, retention));
@@ -214,13 +216,14 @@ final class RestoredTopicSettings {
    * completely. Rejected settings are left out.
    */
   private void set(ConfigResource topic, List<AlterConfigOp> changes, Set<String> keeping) {
-    try {
-      AdminCalls.of(admin.incrementalAlterConfigs(Map.of(topic, changes)).all());
-    } catch (ExecutionException e) {
-      requireRefused(topic, e);
-      AdminCalls.of(
+    if (rejection(topic, kafka.admin().incrementalAlterConfigs(Map.of(topic, changes)).all())
+        .isPresent()) {
+      kafka.await(
           "settings of " + topic.name() + " can't be changed",
-          admin.incrementalAlterConfigs(Map.of(topic, taken(topic, changes, keeping))).all());
+          kafka
+              .admin()
+              .incrementalAlterConfigs(Map.of(topic, taken(topic, changes, keeping)))
+              .all());
     }
   }
 
@@ -233,16 +236,20 @@ final class RestoredTopicSettings {
     AlterConfigsOptions rehearsal = new AlterConfigsOptions().validateOnly(true);
     List<AlterConfigOp> taken = new ArrayList<>();
     for (AlterConfigOp change : changes) {
-      try {
-        AdminCalls.of(
-            admin.incrementalAlterConfigs(Map.of(topic, List.of(change)), rehearsal).all());
+      Optional<Throwable> rejection =
+          rejection(
+              topic,
+              kafka
+                  .admin()
+                  .incrementalAlterConfigs(Map.of(topic, List.of(change)), rehearsal)
+                  .all());
+      if (rejection.isEmpty()) {
         taken.add(change);
-      } catch (ExecutionException e) {
-        requireRefused(topic, e);
+      } else {
         ConfigEntry setting = change.configEntry();
         notes.add(
             "%s has no %s=%s, which the cluster rejects: %s"
-                .formatted(topic.name(), setting.name(), setting.value(), e.getCause()));
+                .formatted(topic.name(), setting.name(), setting.value(), rejection.get()));
         if (keeping.contains(setting.name())) {
           taken.add(
               new AlterConfigOp(new ConfigEntry(setting.name(), ""), AlterConfigOp.OpType.DELETE));
@@ -253,29 +260,33 @@ final class RestoredTopicSettings {
   }
 
   /**
-   * Throws an exception unless the cluster has rejected the settings. Other errors can be
-   * temporary, so the restore can be repeated.
+   * Returns the reason if the cluster rejects settings. Other errors are thrown, since they can be
+   * temporary.
    */
-  private static void requireRefused(ConfigResource topic, ExecutionException failure) {
-    Throwable cause = failure.getCause();
-    if (!(cause instanceof InvalidConfigurationException
-        || cause instanceof InvalidRequestException
-        || cause instanceof PolicyViolationException)) {
-      throw new BackupException(
-          "settings of " + topic.name() + " can't be changed: " + cause, failure);
+  private Optional<Throwable> rejection(ConfigResource topic, KafkaFuture<Void> request) {
+    Response<Void> response = kafka.response(request);
+    if (!response.is(InvalidConfigurationException.class)
+        && !response.is(InvalidRequestException.class)
+        && !response.is(PolicyViolationException.class)) {
+      response.get("settings of " + topic.name() + " can't be changed");
     }
+    return response.error();
   }
 
   private Map<ConfigResource, Config> settings(List<String> names) {
-    return AdminCalls.ofNewTopics(
-        "settings of topics can't be read",
-        () ->
-            admin
-                .describeConfigs(
-                    names.stream()
-                        .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                        .toList())
-                .all());
+    Map<ConfigResource, Config> settings = new HashMap<>();
+    return kafka
+        .retry(
+            UnknownTopicOrPartitionException.class,
+            () -> {
+              new TopicReader(kafka)
+                  .settings(
+                      names,
+                      (topic, response) ->
+                          settings.put(TopicReader.resource(topic), response.get()));
+              return settings;
+            })
+        .get("settings of topics can't be read");
   }
 
   private static boolean isKept(Config config, Map<String, String> keeping) {

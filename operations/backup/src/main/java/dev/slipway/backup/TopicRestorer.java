@@ -3,6 +3,9 @@ package dev.slipway.backup;
 import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.BackupException;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -31,24 +30,24 @@ final class TopicRestorer {
 
   private static final Duration SETTLED = Duration.ofSeconds(1);
   private static final int ATTEMPTS = 30;
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final Consumer<byte[], byte[]> consumer;
-  private final ClusterSnapshot moment;
+  private final ClusterSnapshot snapshot;
 
   private final RestoreMarker marker;
 
   private final RestoredTopicSettings settings;
 
   TopicRestorer(
-      Admin admin,
+      KafkaRequests kafka,
       Consumer<byte[], byte[]> consumer,
       BackupClientFactory clients,
-      ClusterSnapshot moment) {
-    this.admin = admin;
+      ClusterSnapshot snapshot) {
+    this.kafka = kafka;
     this.consumer = consumer;
-    this.moment = moment;
-    this.marker = new RestoreMarker(RESTORE_MARKER + moment.id(), admin, consumer, clients);
-    this.settings = new RestoredTopicSettings(admin, moment, marker);
+    this.snapshot = snapshot;
+    this.marker = new RestoreMarker(RESTORE_MARKER + snapshot.id(), kafka, consumer, clients);
+    this.settings = new RestoredTopicSettings(kafka, snapshot, marker);
   }
 
   /**
@@ -59,7 +58,7 @@ final class TopicRestorer {
    *     than in the backup; nothing is changed then
    */
   RestoreProgress prepare() {
-    TopicReader reader = new TopicReader(admin, new ArrayList<>());
+    SnapshotTopics reader = new SnapshotTopics(kafka, new ArrayList<>());
     Map<String, TopicDescription> there = reader.described();
     Set<String> markerTopics =
         there.keySet().stream()
@@ -77,28 +76,42 @@ final class TopicRestorer {
             ? RestoreProgress.read(consumer, awaitStableOffsets(written))
             : RestoreProgress.none();
     Map<String, String> keeping = settings.temporary();
+    TopicWriter writer = new TopicWriter(kafka);
+    int brokers = brokers();
     if (goesOn) {
       settings.continueRestore();
     } else {
-      make(new NewTopic(markerTopic(), Optional.of(brokers()), Optional.empty()).configs(keeping));
+      // An existing marker topic can belong to a parallel restore.
+      writer.create(
+          new NewTopic(markerTopic(), Optional.of(brokers), Optional.empty()).configs(keeping));
     }
     settings.keepRecordsOf(
-        moment.topics().stream().map(Topic::name).filter(there::containsKey).toList(), keeping);
-    for (Topic topic : moment.topics()) {
+        snapshot.topics().stream().map(Topic::name).filter(there::containsKey).toList(), keeping);
+    List<NewTopic> missing = new ArrayList<>();
+    Map<String, Integer> partitions = new TreeMap<>();
+    for (Topic topic : snapshot.topics()) {
       TopicDescription known = there.get(topic.name());
       if (known == null) {
-        make(
-            new NewTopic(topic.name(), topic.partitions().size(), (short) copies(topic))
+        missing.add(
+            new NewTopic(
+                    topic.name(),
+                    topic.partitions().size(),
+                    (short) Math.min(topic.copies(), brokers))
                 .configs(keeping));
       } else if (known.partitions().size() < topic.partitions().size()) {
-        AdminCalls.of(
-            "partitions can't be added to " + topic.name(),
-            admin
-                .createPartitions(
-                    Map.of(topic.name(), NewPartitions.increaseTo(topic.partitions().size())))
-                .all());
+        partitions.put(topic.name(), topic.partitions().size());
       }
     }
+    Map<String, Throwable> errors = writer.create(missing);
+    for (NewTopic topic : missing) {
+      Throwable error = errors.get(topic.name());
+      // The client repeats the request if the response is lost, so an existing empty topic is
+      // accepted.
+      if (error != null && !(error instanceof TopicExistsException && isEmpty(topic))) {
+        throw new BackupException(topic.name() + " can't be created: " + error, error);
+      }
+    }
+    writer.grow(partitions);
     return earlier;
   }
 
@@ -109,7 +122,7 @@ final class TopicRestorer {
   private Map<TopicPartition, Long> awaitStableOffsets(Map<TopicPartition, Long> seen) {
     Map<TopicPartition, Long> now = new TreeMap<>(PartitionNames.IN_ORDER);
     now.putAll(seen);
-    now.keySet().retainAll(moment.ends().keySet());
+    now.keySet().retainAll(snapshot.ends().keySet());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Deadline.delay(SETTLED);
       Map<TopicPartition, Long> before = Map.copyOf(now);
@@ -151,7 +164,7 @@ final class TopicRestorer {
    */
   private void requireNoMorePartitions(Map<String, TopicDescription> there) {
     List<String> more = new ArrayList<>();
-    for (Topic topic : moment.topics()) {
+    for (Topic topic : snapshot.topics()) {
       TopicDescription known = there.get(topic.name());
       if (known != null && known.partitions().size() > topic.partitions().size()) {
         more.add(
@@ -165,35 +178,13 @@ final class TopicRestorer {
     }
   }
 
-  private int copies(Topic topic) {
-    return Math.min(topic.copies(), brokers());
-  }
-
   private int brokers() {
-    return AdminCalls.of("brokers can't be listed", admin.describeCluster().nodes()).size();
-  }
-
-  private void make(NewTopic topic) {
-    try {
-      AdminCalls.of(admin.createTopics(List.of(topic)).all());
-    } catch (ExecutionException e) {
-      // The client repeats the request if the response is lost, so an existing empty topic is
-      // accepted. A new marker topic is always empty, so an existing one can belong to a parallel
-      // restore.
-      if (!(e.getCause() instanceof TopicExistsException)
-          || topic.name().equals(markerTopic())
-          || !isEmpty(topic)) {
-        throw new BackupException(topic.name() + " can't be created: " + e.getCause(), e);
-      }
-    }
+    return kafka.await("brokers can't be listed", kafka.admin().describeCluster().nodes()).size();
   }
 
   private boolean isEmpty(NewTopic topic) {
     return consumer
-        .endOffsets(
-            IntStream.range(0, Math.max(1, topic.numPartitions()))
-                .mapToObj(number -> new TopicPartition(topic.name(), number))
-                .toList())
+        .endOffsets(TopicReader.partitions(topic.name(), topic.numPartitions()))
         .values()
         .stream()
         .allMatch(end -> end == 0);
@@ -205,7 +196,7 @@ final class TopicRestorer {
    */
   void requireAlone(Map<TopicPartition, Long> restored) {
     Map<TopicPartition, Long> ends = new TreeMap<>(PartitionNames.IN_ORDER);
-    ends.putAll(consumer.endOffsets(moment.ends().keySet()));
+    ends.putAll(consumer.endOffsets(snapshot.ends().keySet()));
     ends.entrySet().removeIf(end -> end.getValue().equals(restored.getOrDefault(end.getKey(), 0L)));
     if (!ends.isEmpty()) {
       throw new BackupException(
@@ -218,13 +209,12 @@ final class TopicRestorer {
 
   /** Replaces the temporary topic settings, and returns notes on the differences to the backup. */
   List<String> applyFinalSettings() {
-    return settings.applyFinal(this::copies);
+    int brokers = brokers();
+    return settings.applyFinal(topic -> Math.min(topic.copies(), brokers));
   }
 
   /** Deletes the marker topic, which ends the restore. */
   void finish() {
-    AdminCalls.of(
-        "topic " + markerTopic() + " can't be deleted",
-        admin.deleteTopics(List.of(markerTopic())).all());
+    new TopicWriter(kafka).delete(List.of(markerTopic()));
   }
 }

@@ -3,7 +3,6 @@ package dev.slipway.page;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupListing;
@@ -14,10 +13,10 @@ import org.apache.kafka.common.TopicPartition;
 record GroupsView(PageClients clients, TopicsView topics) {
   private static final int MOST_GROUPS = 100;
 
-  List<Map<String, Object>> read() throws ExecutionException, InterruptedException {
+  List<Map<String, Object>> read() {
     Admin admin = clients.admin();
     List<String> names =
-        admin.listConsumerGroups().all().get().stream()
+        clients.kafka().await(admin.listConsumerGroups().all()).stream()
             .map(ConsumerGroupListing::groupId)
             .sorted()
             .limit(MOST_GROUPS)

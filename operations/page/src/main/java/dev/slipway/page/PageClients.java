@@ -1,8 +1,13 @@
 package dev.slipway.page;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.verify.KafkaClients;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -38,9 +43,14 @@ final class PageClients {
       throw new IllegalStateException("the page is closed");
     }
     if (admin == null) {
-      admin = KafkaClients.making(() -> Admin.create(settings()));
+      admin = KafkaRequests.open(settings()).admin();
     }
     return admin;
+  }
+
+  /** Returns the admin client, which itself ends each request at its time limit. */
+  KafkaRequests kafka() {
+    return KafkaRequests.of(admin()).within(Deadline.never());
   }
 
   /** Returns a consumer that joins no group and creates no topic. */
@@ -85,7 +95,8 @@ final class PageClients {
 
   /** Checks whether a request has failed only because brokers are down or busy. */
   static boolean isUnavailable(Exception failure) {
-    return failure instanceof RetriableException
+    return failure instanceof BrokersUnavailableException
+        || failure instanceof RetriableException
         || failure.getCause() instanceof RetriableException;
   }
 
@@ -94,7 +105,7 @@ final class PageClients {
    * internals.
    */
   static String reason(Exception failure) {
-    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    Throwable cause = KafkaErrors.root(Objects.requireNonNullElse(failure.getCause(), failure));
     return cause instanceof TimeoutException || cause instanceof DisconnectException
         ? "A broker doesn't respond."
         : String.valueOf(cause.getMessage());
@@ -130,10 +141,6 @@ final class PageClients {
    * Returns the result for one partition or group; empty if that was deleted or its broker is down.
    */
   static <T> Optional<T> ifAvailable(KafkaFuture<T> result) {
-    return result
-        .toCompletionStage()
-        .handle((value, failure) -> Optional.ofNullable(value))
-        .toCompletableFuture()
-        .join();
+    return Response.await(result, Deadline.never()).value();
   }
 }

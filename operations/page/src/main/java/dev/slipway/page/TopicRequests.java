@@ -1,7 +1,11 @@
 package dev.slipway.page;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.Secrets;
+import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.verify.internal.request.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -14,7 +18,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
@@ -94,7 +98,11 @@ record TopicRequests(Deployment deployment, RecordText texts) {
         clients ->
             Map.of(
                 "settings",
-                    clients.admin().describeConfigs(List.of(topic)).all().get().values().stream()
+                    clients
+                        .kafka()
+                        .await(clients.admin().describeConfigs(List.of(topic)).all())
+                        .values()
+                        .stream()
                         .flatMap(config -> config.entries().stream())
                         .filter(entry -> !entry.isDefault())
                         .sorted(Comparator.comparing(ConfigEntry::name))
@@ -154,10 +162,11 @@ record TopicRequests(Deployment deployment, RecordText texts) {
         withClients(
             clients -> {
               try (Producer<String, String> producer = clients.newProducer()) {
-                return producer
-                    .send(
-                        new ProducerRecord<>(
-                            topic, key.isEmpty() ? null : key, form.getOrDefault("value", "")))
+                return Response.await(
+                        producer.send(
+                            new ProducerRecord<>(
+                                topic, key.isEmpty() ? null : key, form.getOrDefault("value", ""))),
+                        Deadline.never())
                     .get();
               }
             });
@@ -169,21 +178,14 @@ record TopicRequests(Deployment deployment, RecordText texts) {
         .orElseThrow(() -> new NoSuchElementException("There is no such topic."));
   }
 
-  private <T> T withClients(Request<T> request) {
+  private <T> T withClients(Function<PageClients, T> request) {
     PageClients clients = new PageClients(deployment);
     try {
-      return request.with(clients);
-    } catch (ExecutionException | KafkaException e) {
+      return request.apply(clients);
+    } catch (RequestRefusedException | BrokersUnavailableException | KafkaException e) {
       throw new IllegalStateException(PageClients.reason(e), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("The page is closed.", e);
     } finally {
       clients.closeAdmin();
     }
-  }
-
-  private interface Request<T> {
-    T with(PageClients clients) throws ExecutionException, InterruptedException;
   }
 }

@@ -1,6 +1,8 @@
 package dev.slipway.page;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,21 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the brokers, and the topics with their partitions. */
@@ -50,34 +48,27 @@ final class TopicsView {
     return topic.startsWith("__");
   }
 
-  Map<String, Object> read() throws ExecutionException, InterruptedException {
-    Admin admin = clients.admin();
+  Map<String, Object> read() {
+    KafkaRequests kafka = clients.kafka();
+    Admin admin = kafka.admin();
     DescribeClusterResult cluster = admin.describeCluster();
     List<String> names =
-        admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get().stream()
-            .filter(name -> !name.equals(ClusterPlan.PROBE_TOPIC))
-            .sorted(
-                Comparator.comparing(TopicsView::isInternal)
-                    .thenComparing(Comparator.naturalOrder()))
-            .toList();
+        new TopicReader(kafka)
+            .names().stream()
+                .filter(name -> !name.equals(ClusterPlan.PROBE_TOPIC))
+                .sorted(
+                    Comparator.comparing(TopicsView::isInternal)
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
     List<String> shown = names.stream().limit(MOST_READ_TOPICS).toList();
-    List<TopicDescription> topics = new ArrayList<>();
-    for (KafkaFuture<TopicDescription> topic :
-        shown.stream().map(admin.describeTopics(shown).topicNameValues()::get).toList()) {
-      try {
-        topics.add(topic.get());
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-          throw e;
-        }
-      }
-    }
+    List<TopicDescription> topics = new ArrayList<>(new TopicReader(kafka).existing(shown));
+    topics.sort(Comparator.comparing(topic -> isInternal(topic.name())));
     readEnds(topics);
     return Map.of(
         "brokers",
-        ids(cluster.nodes().get()),
+        ids(kafka.await(cluster.nodes())),
         "controller",
-        id(cluster.controller().get()),
+        id(kafka.await(cluster.controller())),
         "omitted",
         Math.max(0, names.size() - MOST_TOPICS),
         "names",

@@ -3,8 +3,12 @@ package dev.slipway.verify;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,13 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeClusterResult;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class BrokerProbes {
   private final BrokerAddresses brokers;
-  private final Admin admin;
+  private final KafkaRequests kafka;
 
-  BrokerProbes(BrokerAddresses brokers, Admin admin) {
+  BrokerProbes(BrokerAddresses brokers, KafkaRequests kafka) {
     this.brokers = brokers;
-    this.admin = admin;
+    this.kafka = kafka;
   }
 
   /**
@@ -47,9 +47,9 @@ final class BrokerProbes {
     Map<Integer, Endpoint> registered = new TreeMap<>();
     Optional<Throwable> failure = Optional.empty();
     try {
-      Collection<Node> nodes = deadline.await(admin.describeCluster().nodes());
+      Collection<Node> nodes = kafka.within(deadline).brokers();
       nodes.forEach(node -> registered.put(node.id(), new Endpoint(node.host(), node.port())));
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (RequestRefusedException | BrokersUnavailableException e) {
       failure = Optional.of(e);
     }
     Duration took = begin.elapsed();
@@ -105,14 +105,13 @@ final class BrokerProbes {
   private ProbeResult controllerNow(Deadline deadline) {
     Stopwatch begin = Stopwatch.start();
     try {
-      DescribeClusterResult cluster = admin.describeCluster();
-      Node controller = deadline.await(cluster.controller());
-      if (controller != null && !controller.isEmpty()) {
+      Optional<Integer> controller = kafka.within(deadline).controller();
+      if (controller.isPresent()) {
         return ProbeResult.passed(
-            "controller", "kafka", begin.elapsed(), "broker " + controller.id());
+            "controller", "kafka", begin.elapsed(), "broker " + controller.get());
       }
       return noController(begin, "none", "no broker was elected");
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (RequestRefusedException | BrokersUnavailableException e) {
       return noController(begin, KafkaErrors.seen(e), KafkaErrors.cause(e));
     }
   }
@@ -129,20 +128,11 @@ final class BrokerProbes {
   private ProbeResult replicationNow(Deadline deadline) {
     Stopwatch begin = Stopwatch.start();
     try {
-      Collection<String> names =
-          deadline.await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
-      Collection<TopicDescription> topics =
-          deadline.await(admin.describeTopics(names).allTopicNames()).values();
-      long partitions = topics.stream().mapToLong(topic -> topic.partitions().size()).sum();
-      List<String> lagging =
-          topics.stream()
-              .flatMap(
-                  topic ->
-                      topic.partitions().stream()
-                          .filter(part -> part.isr().size() < part.replicas().size())
-                          .map(part -> topic.name() + "-" + part.partition()))
-              .sorted()
-              .toList();
+      Map<TopicPartition, TopicPartitionInfo> all =
+          new TopicReader(kafka.within(deadline)).partitions();
+      int partitions = all.size();
+      all.values().removeIf(partition -> partition.isr().size() >= partition.replicas().size());
+      List<String> lagging = all.keySet().stream().map(TopicPartition::toString).sorted().toList();
       if (partitions == 0) {
         // Right after the first start, the probe topic can be missing, because it is created in
         // parallel.
@@ -168,7 +158,7 @@ final class BrokerProbes {
                   + lagging.subList(0, Math.min(5, lagging.size())),
               "none",
               "a broker is down, or still replicates missing records");
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (RequestRefusedException | BrokersUnavailableException e) {
       return unknownReplication(begin, e);
     }
   }

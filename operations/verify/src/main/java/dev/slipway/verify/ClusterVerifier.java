@@ -18,6 +18,8 @@ import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
 import dev.slipway.verify.internal.admin.ProbeTopic;
+import dev.slipway.verify.internal.request.ClientLibrary;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +29,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apiguardian.api.API;
 
 /**
@@ -59,7 +58,7 @@ public final class ClusterVerifier implements Verifier {
   }
 
   private static VerificationReport verify(ClusterPlan plan, Access access, Deadline deadline) {
-    KafkaClients.require();
+    ClientLibrary.require();
     List<Door> doors = access.doors();
     List<String> notes = notes(plan, doors);
     List<ProbeResult> results = new ArrayList<>(nothingToCheck(plan, doors));
@@ -326,21 +325,21 @@ public final class ClusterVerifier implements Verifier {
 
   /** The admin clients, one for each listener. */
   private static final class Admins implements AutoCloseable {
-    private final Map<Door, Admin> open = new ConcurrentHashMap<>();
+    private final Map<Door, KafkaRequests> open = new ConcurrentHashMap<>();
     private final Deadline deadline;
 
     Admins(Deadline deadline) {
       this.deadline = deadline;
     }
 
-    Admin of(Door door) {
+    KafkaRequests of(Door door) {
       return open.computeIfAbsent(door, unopened -> new ProbeClientFactory(door, deadline).admin());
     }
 
     /** Closes all clients without waiting for pending requests. */
     @Override
     public void close() {
-      open.values().forEach(admin -> admin.close(Duration.ZERO));
+      open.values().forEach(KafkaRequests::close);
     }
   }
 
@@ -353,10 +352,10 @@ public final class ClusterVerifier implements Verifier {
       return ids.join();
     }
 
-    List<ProbeResult> find(BrokerAddresses brokers, Admins admins, Deadline deadline)
-        throws ExecutionException, TimeoutException {
+    List<ProbeResult> find(BrokerAddresses brokers, Admins admins, Deadline deadline) {
       try {
-        ids.complete(new ProbeTopic(admins.of(brokers.door()), brokers.ids()).ensure(deadline));
+        ids.complete(
+            new ProbeTopic(admins.of(brokers.door()).within(deadline), brokers.ids()).ensure());
       } finally {
         ids.complete(Map.of());
       }

@@ -1,10 +1,10 @@
 package dev.slipway.verify;
 
-import static dev.slipway.verify.internal.admin.KafkaAdmin.answer;
-
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.verify.internal.admin.TopicMinimums;
-import dev.slipway.verify.internal.admin.TopicReader;
+import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,11 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 
 /**
@@ -26,10 +21,10 @@ import org.apache.kafka.clients.admin.TopicDescription;
 final class FaultTolerance {
   private static final int NAMED = 5;
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
 
-  FaultTolerance(Admin admin) {
-    this.admin = admin;
+  FaultTolerance(KafkaRequests kafka) {
+    this.kafka = kafka;
   }
 
   /**
@@ -38,12 +33,11 @@ final class FaultTolerance {
    */
   Optional<String> note() {
     try {
-      Set<String> names =
-          new TreeSet<>(
-              answer(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
+      TopicReader reader = new TopicReader(kafka);
+      Set<String> names = reader.names();
       names.remove(ClusterPlan.PROBE_TOPIC);
-      return note(TopicReader.describe(admin, names).values(), TopicMinimums.inForce(admin, names));
-    } catch (ExecutionException | TimeoutException reportedByTheProbes) {
+      return note(reader.existing(names), reader.minimums(names));
+    } catch (RequestRefusedException | BrokersUnavailableException reportedByTheProbes) {
       return Optional.empty();
     }
   }

@@ -1,6 +1,6 @@
 package dev.slipway.verify;
 
-import dev.slipway.verify.internal.request.LeaderRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
@@ -28,11 +28,11 @@ public final class PartitionLeaders {
    *     default.api.timeout.ms}
    */
   public static KafkaFuture<?> serve(Admin admin, Stream<TopicPartition> partitions) {
-    return LeaderRequests.send(admin, partitions);
+    return admin.describeProducers(partitions.toList()).all();
   }
 
   /** Returns all partitions of a topic. */
   public static Stream<TopicPartition> of(String topic, int partitions) {
-    return LeaderRequests.partitions(topic, partitions);
+    return TopicReader.partitions(topic, partitions).stream();
   }
 }

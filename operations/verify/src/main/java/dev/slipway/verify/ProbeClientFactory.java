@@ -5,13 +5,13 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -67,13 +67,13 @@ final class ProbeClientFactory {
     return TimeLimit.millis(deadline.atPresentLoad(Duration.ofMillis(millis)));
   }
 
-  Admin admin() {
+  KafkaRequests admin() {
     Map<String, Object> config = common("admin");
     // Admin requests are small and repeated. Half of the timeout leaves time to try twice as many
     // brokers.
     config.put("request.timeout.ms", requestMillis / 2);
     config.put("default.api.timeout.ms", millis);
-    return KafkaClients.making(() -> Admin.create(config));
+    return KafkaRequests.open(config);
   }
 
   Producer<String, String> producer() {

@@ -4,18 +4,15 @@ import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ProbeResult;
-import dev.slipway.verify.internal.admin.KafkaAdmin;
-import dev.slipway.verify.internal.admin.TopicReader;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -24,13 +21,13 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * Checks that every broker has a rack, and that the replicas of each partition are in as many racks
  * as possible.
  */
-record RackProbe(Admin admin) {
+record RackProbe(KafkaRequests kafka) {
   static final String NAME = "racks";
   private static final int MOST_NAMES = 5;
 
-  List<ProbeResult> run() throws ExecutionException, TimeoutException {
+  List<ProbeResult> run() {
     Stopwatch begin = Stopwatch.start();
-    Collection<Node> brokers = KafkaAdmin.answer(admin.describeCluster().nodes());
+    Collection<Node> brokers = kafka.brokers();
     List<Integer> without =
         brokers.stream().filter(broker -> !broker.hasRack()).map(Node::id).sorted().toList();
     if (!without.isEmpty()) {
@@ -44,7 +41,7 @@ record RackProbe(Admin admin) {
               "they have not restarted yet: deploy again"));
     }
     Map<Integer, String> racks = brokers.stream().collect(Collectors.toMap(Node::id, Node::rack));
-    List<String> crowded = crowded(TopicReader.all(admin), racks);
+    List<String> crowded = crowded(new TopicReader(kafka).all(), racks);
     return List.of(
         crowded.isEmpty()
             ? ProbeResult.passed(

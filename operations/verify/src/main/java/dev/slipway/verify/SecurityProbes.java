@@ -68,6 +68,7 @@ final class SecurityProbes {
       return;
     }
     SecuredAccess secured = access.secured().get();
+    new PasswordProbe(plan, secured, notes).begin(tasks, deadline);
     ClusterPlan cluster = plan.cluster();
     Map<String, Attempts> all = new LinkedHashMap<>();
     for (ListenerPlan listener : cluster.listeners()) {

@@ -1,6 +1,6 @@
 package dev.slipway.bitnami;
 
-import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
@@ -44,7 +44,6 @@ import java.util.function.Supplier;
  */
 public final class BitnamiRelease {
   private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(5));
-  private static final int MOST_NAMED = 30;
 
   private final TargetOptions options;
   private final Release release;
@@ -142,7 +141,7 @@ public final class BitnamiRelease {
                 List.of(),
                 List.of("a takeover has begun, and is in the phase " + state.get().phase()));
           }
-          Findings findings = new Findings();
+          ReleaseFindings findings = new ReleaseFindings();
           ForeignCluster foreign = new Inspector(options.client(), release, findings).read();
           if (findings.obstacles().isEmpty()) {
             Planner.problems(foreign.spec(), foreign.facts()).stream()
@@ -252,7 +251,7 @@ public final class BitnamiRelease {
   }
 
   private Takeover checked(ClusterSpec spec) {
-    Findings findings = new Findings();
+    ReleaseFindings findings = new ReleaseFindings();
     Takeover takeover =
         state()
             .map(state -> Takeover.of(options, state))
@@ -262,13 +261,8 @@ public final class BitnamiRelease {
                         options, new Inspector(options.client(), release, findings).read()));
     List<?> refusals =
         findings.obstacles().isEmpty() ? takeover.refusals(spec) : findings.obstacles();
-    if (!refusals.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.UNSUPPORTED_CHANGE,
-          release
-              + " can't be taken over like this; nothing was changed"
-              + ShortList.lines("\n  - ", refusals, MOST_NAMED));
-    }
+    Findings.requireNone(
+        FailureCode.UNSUPPORTED_CHANGE, release + " can't be taken over like this", refusals);
     return takeover;
   }
 

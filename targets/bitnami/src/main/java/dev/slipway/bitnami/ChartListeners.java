@@ -72,7 +72,7 @@ record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols)
   }
 
   /** Reports what keeps Slipway from connecting to brokers, or from describing them. */
-  void check(ChartNodes brokers, Findings findings) {
+  void check(ChartNodes brokers, ReleaseFindings findings) {
     boolean usesKraft = brokers.hasRole("broker");
     if (!ports.keySet().containsAll(Set.of(CLIENT, INTERNAL))
         || !brokers.setting("inter.broker.listener.name").equalsIgnoreCase(INTERNAL)

@@ -34,7 +34,7 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
       ChartNodes brokers,
       ChartListeners listeners,
       Function<String, Map<String, String>> secrets,
-      Findings findings) {
+      ReleaseFindings findings) {
     List<String> ofClients =
         Stream.concat(Stream.of(ChartListeners.CLIENT), listeners.external().stream())
             .filter(listeners::hasSasl)
@@ -82,7 +82,7 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
     return Optional.of(read).filter(valid -> findings.obstacles().size() == before);
   }
 
-  private void check(ChartNodes brokers, Findings findings) {
+  private void check(ChartNodes brokers, ReleaseFindings findings) {
     List<SaslUser> users = new SaslUsers(spec).all();
     for (SaslUser user : users) {
       if (SaslUsers.password(user, secret).filter(SaslUsers::fitsJaas).isEmpty()) {
@@ -154,7 +154,7 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
    *
    * @param sources the names of the Secrets that they refer to
    */
-  private record Reader(ChartNodes brokers, Findings findings, SortedSet<String> sources) {
+  private record Reader(ChartNodes brokers, ReleaseFindings findings, SortedSet<String> sources) {
     Optional<SaslMechanism> mechanism(String key, String name) {
       Optional<SaslMechanism> known =
           Stream.of(SaslMechanism.values())

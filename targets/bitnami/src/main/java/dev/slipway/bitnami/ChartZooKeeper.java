@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the servers of Bitnami's ZooKeeper chart that brokers use, and translates them. */
-record ChartZooKeeper(ChartNodes servers, Findings findings) {
+record ChartZooKeeper(ChartNodes servers, ReleaseFindings findings) {
   private static final int CLIENT_PORT = 2181;
   private static final Pattern SERVER =
       Pattern.compile("([^.\\s]+)\\S*?:(\\d{1,5}):(\\d{1,5})::(\\d{1,3})");

@@ -28,7 +28,7 @@ record ExternalAccess(
     int port,
     List<Endpoint> advertised,
     List<Service> services,
-    Findings findings) {
+    ReleaseFindings findings) {
   /** The label by which a Service selects one pod of a StatefulSet. */
   static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 

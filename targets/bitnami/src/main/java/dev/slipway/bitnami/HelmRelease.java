@@ -74,7 +74,7 @@ record HelmRelease(String namespace, String name, List<Secret> revisions) {
     return revisions.stream().reduce((before, last) -> last);
   }
 
-  void check(Findings findings) {
+  void check(ReleaseFindings findings) {
     latest()
         .map(secret -> label(secret, "status"))
         .filter(status -> status.startsWith("pending") || status.equals("uninstalling"))

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Describes a release from its live objects and from its Kafka. It changes nothing. */
-record Inspector(KubernetesClient client, Release release, Findings findings) {
+record Inspector(KubernetesClient client, Release release, ReleaseFindings findings) {
   private static final int FIRST_CHART = 18;
   private static final int LAST_CHART = 32;
   private static final String CONTROLLERS = "controller-eligible";

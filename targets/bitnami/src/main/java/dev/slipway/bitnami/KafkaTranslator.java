@@ -1,7 +1,6 @@
 package dev.slipway.bitnami;
 
 import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KafkaSpec;
@@ -10,23 +9,15 @@ import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MetadataQuorum;
 import dev.slipway.core.model.PortSpec;
-import dev.slipway.core.model.SaslMechanism;
-import dev.slipway.core.model.SaslSpec;
-import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.exposure.LoadBalancerPerBroker;
-import dev.slipway.kubernetes.internal.forward.PlainForwarder;
-import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,18 +25,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.security.sasl.SaslException;
 
 /**
  * Translates the brokers and controllers of a release. What the running Kafka reports has priority
  * over what the chart declares.
  */
 final class KafkaTranslator {
-  private static final Duration RESPONSE = Duration.ofSeconds(30);
+
   private static final String COPY =
       "copy the records into a new cluster instead, such as with MirrorMaker 2";
 
@@ -53,10 +42,10 @@ final class KafkaTranslator {
   private final ChartNodes brokers;
   private final Optional<ChartNodes> controllers;
   private final ReleaseObjects objects;
-  private final Findings findings;
+  private final ReleaseFindings findings;
   private final ChartListeners listeners;
   private final Optional<ChartSasl> sasl;
-  private final Optional<RunningKafka> running;
+  private final Optional<ReleaseKafka> running;
   private final SettingsTranslator settings;
 
   private final String version;
@@ -67,9 +56,9 @@ final class KafkaTranslator {
       Optional<ChartNodes> controllers,
       ReleaseObjects objects,
       Optional<ChartSasl> sasl,
-      Optional<RunningKafka> running,
+      Optional<ReleaseKafka> running,
       String version,
-      Findings findings) {
+      ReleaseFindings findings) {
     this.client = client;
     this.brokers = brokers;
     this.controllers = controllers;
@@ -92,25 +81,25 @@ final class KafkaTranslator {
       ChartNodes brokers,
       Optional<ChartNodes> controllers,
       ReleaseObjects objects,
-      Findings findings) {
+      ReleaseFindings findings) {
     ChartListeners listeners = ChartListeners.of(brokers);
-    Findings ofLogin = new Findings();
+    ReleaseFindings ofLogin = new ReleaseFindings();
     listeners.check(brokers, ofLogin);
     Optional<ChartSasl> sasl =
         ofLogin.obstacles().isEmpty()
             ? ChartSasl.read(brokers, listeners, name -> brokers.secret(client, name), ofLogin)
             : Optional.empty();
     findings.addAll(ofLogin);
-    Optional<RunningKafka> running =
+    Optional<ReleaseKafka> running =
         ofLogin.obstacles().isEmpty()
-            ? RunningKafka.read(
+            ? ReleaseKafka.read(
                 PortForwardDialer.of(client, brokers.namespace()),
                 brokers,
                 listeners.port(ChartListeners.INTERNAL),
                 sasl.map(ChartSasl::atBrokers).orElseGet(ListenerSecurity.Plaintext::new),
                 findings)
             : Optional.empty();
-    Optional<String> version = Versions.running(brokers, running.flatMap(RunningKafka::release));
+    Optional<String> version = Versions.running(brokers, running.flatMap(ReleaseKafka::release));
     if (version.isEmpty() && running.isPresent()) {
       findings.refuse(
           brokers.place() + ", image",
@@ -141,12 +130,12 @@ final class KafkaTranslator {
   }
 
   Optional<String> clusterId() {
-    return running.filter(kafka -> brokers.hasRole("broker")).map(RunningKafka::clusterId);
+    return running.filter(kafka -> brokers.hasRole("broker")).map(ReleaseKafka::clusterId);
   }
 
   int quorumMembers() {
     return running
-        .filter(RunningKafka::hasDynamicQuorum)
+        .filter(ReleaseKafka::hasDynamicQuorum)
         .map(kafka -> kafka.voters().size())
         .orElse(0);
   }
@@ -216,7 +205,12 @@ final class KafkaTranslator {
     layout.shortLoadBalancerNames(
         external.stream()
             .anyMatch(listener -> listener.exposure() instanceof LoadBalancerPerBroker));
-    sasl.map(users -> running.isPresent() ? verified(users) : users.spec()).ifPresent(kafka::sasl);
+    sasl.map(
+            users ->
+                running.isPresent()
+                    ? new PasswordCheck(client, brokers, listeners, findings).verified(users)
+                    : users.spec())
+        .ifPresent(kafka::sasl);
     running.ifPresent(state -> state.topics().forEach(kafka::topic));
     spec.kafka(kafka.layout(layout.build()).build());
   }
@@ -231,7 +225,7 @@ final class KafkaTranslator {
                         Collectors.toMap(
                             pod -> pod,
                             pod -> new BrokerSettings(brokers.settings(), brokers.settings()))),
-            running.map(RunningKafka::internalReplicas).orElse(Map.of()));
+            running.map(ReleaseKafka::internalReplicas).orElse(Map.of()));
     if (protocol().isPresent() && !selected.containsKey("zookeeper.connection.timeout.ms")) {
       findings.omit("a starting broker will wait up to two minutes for ZooKeeper");
     }
@@ -375,63 +369,6 @@ final class KafkaTranslator {
         .read();
   }
 
-  /**
-   * Tries the passwords of the Secret, with which new pods will start, and returns the users that
-   * clients can be.
-   */
-  private SaslSpec verified(ChartSasl users) {
-    SaslSpec spec = users.spec();
-    Optional<Integer> port =
-        Stream.concat(Stream.of(ChartListeners.CLIENT), listeners.external().stream())
-            .filter(listeners::hasSasl)
-            .map(listeners::port)
-            .findFirst();
-    if (port.isEmpty()) {
-      return spec;
-    }
-    SaslMechanism mechanism = new SaslUsers(spec).clientMechanism();
-    try (PlainForwarder broker =
-        PlainForwarder.open(
-            new PodPort(brokers.names().get(0), port.get()),
-            PortForwardDialer.of(client, brokers.namespace()))) {
-      Predicate<SaslUser> isAccepted =
-          user -> accepts(broker.endpoint(), users.login(mechanism, user));
-      spec.users().stream()
-          .filter(isAccepted.negate())
-          .forEach(
-              user ->
-                  findings.refuse(
-                      "password of " + user.name() + " in the Secret " + spec.source(),
-                      "refused by the brokers with " + mechanism.kafkaName(),
-                      "the one that clients use, since new pods start with it",
-                      "restore the password in the Secret"));
-      // Up to chart 23, the user of the brokers is accepted at all listeners.
-      return spec.interBrokerUser()
-          .filter(
-              user ->
-                  mechanism == SaslMechanism.PLAIN
-                      && spec.users().stream().noneMatch(other -> other.name().equals(user.name())))
-          .filter(isAccepted)
-          .map(user -> spec.toBuilder().user(user).build())
-          .orElse(spec);
-    }
-  }
-
-  private boolean accepts(Endpoint broker, ListenerSecurity login) {
-    try {
-      return !BrokerQuestion.advertised(broker, login, RESPONSE).isEmpty();
-    } catch (SaslException refused) {
-      return false;
-    } catch (IOException e) {
-      findings.refuse(
-          brokers.place() + ", listener for clients",
-          String.valueOf(e.getMessage()),
-          "a response",
-          "wait until the brokers serve");
-      return true;
-    }
-  }
-
   /** Returns the quorum of a cluster without ZooKeeper. */
   MetadataQuorum kraft() {
     ChartNodes voters = controllers.orElse(brokers);
@@ -458,7 +395,7 @@ final class KafkaTranslator {
     return kraft.layout(layout.build()).build();
   }
 
-  private void checkQuorum(RunningKafka kafka, ChartNodes voters, int firstId) {
+  private void checkQuorum(ReleaseKafka kafka, ChartNodes voters, int firstId) {
     int port = ChartListeners.of(voters).ports().getOrDefault(ChartListeners.CONTROLLER, 0);
     List<String> planned =
         IntStream.range(0, voters.count())

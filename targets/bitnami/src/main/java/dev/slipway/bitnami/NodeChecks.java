@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds the obstacles in the StatefulSet, the pods and the claims of one kind of node. */
-record NodeChecks(ChartNodes nodes, Findings findings) {
+record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
   private static final String COPY =
       "copy the records into a new cluster instead, such as with MirrorMaker 2";
   private static final Set<String> INIT_CONTAINERS =

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Translates the resources, volumes and pods of one kind of node. */
-record NodeOptions(ChartNodes nodes, Findings findings) {
+record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
   /** The name of the container with the chart's JMX exporter. */
   static final String EXPORTER = "jmx-exporter";
 

@@ -1,5 +1,7 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.internal.text.Finding;
+
 /**
  * A reason why a release can't be taken over as it is.
  *
@@ -11,6 +13,6 @@ package dev.slipway.bitnami;
 public record Obstacle(String place, String value, String expectation, String fix) {
   @Override
   public String toString() {
-    return place + ": " + value + " (expected: " + expectation + ")\n      fix: " + fix;
+    return Finding.of(place, value, expectation, fix).toString();
   }
 }

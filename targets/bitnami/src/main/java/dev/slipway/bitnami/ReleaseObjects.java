@@ -82,7 +82,7 @@ record ReleaseObjects(List<HasMetadata> changeable, List<HasMetadata> others) {
 
   /** Returns the name of the chart's Service for clients, if Slipway's would lack nothing of it. */
   Optional<String> clientService(
-      ChartNodes nodes, String name, Predicate<ServicePort> isKept, Findings findings) {
+      ChartNodes nodes, String name, Predicate<ServicePort> isKept, ReleaseFindings findings) {
     Optional<Service> service =
         services().stream()
             .filter(one -> one.getMetadata().getName().equals(name) && nodes.isSelectedBy(one))

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param catalog the settings of the version that will run
  */
-record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, Findings findings) {
+record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFindings findings) {
   /** The settings that follow from the other options of a specification. */
   private static final Pattern DERIVED =
       Pattern.compile(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ListenersTest {
   private static final String JAAS = "listener.name.client.plain.sasl.jaas.config";
 
-  private final Findings findings = new Findings();
+  private final ReleaseFindings findings = new ReleaseFindings();
   private final Map<String, String> settings =
       new HashMap<>(
           Map.of(

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NodesTest {
-  private final Findings findings = new Findings();
+  private final ReleaseFindings findings = new ReleaseFindings();
 
   private static Container container(StatefulSet set) {
     return set.getSpec().getTemplate().getSpec().getContainers().get(0);

@@ -91,7 +91,7 @@ final class SampleNodes {
   }
 
   /** Returns the place and the value of each obstacle. */
-  static List<String> obstacles(Findings findings) {
+  static List<String> obstacles(ReleaseFindings findings) {
     return findings.obstacles().stream()
         .map(
             obstacle ->

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SettingsTranslatorTest {
-  private final Findings findings = new Findings();
+  private final ReleaseFindings findings = new ReleaseFindings();
   private final SettingsTranslator translator =
       new SettingsTranslator(SettingsCatalog.kafkaBroker("3.9.1"), false, findings);
 

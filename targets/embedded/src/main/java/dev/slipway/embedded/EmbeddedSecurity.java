@@ -13,6 +13,7 @@ import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.ClientLogin;
@@ -70,6 +71,7 @@ record EmbeddedSecurity(SecurityPlan plan) implements SecuredAccess {
       }
     } catch (IllegalStateException e) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           "Cluster '" + plan.cluster().name() + "': its users can't be set: " + e.getMessage(),
           List.of(),
           e);

@@ -67,10 +67,11 @@ final class NodeStarter {
     Map<ServerPlan, String> silent =
         new QuorumAwaiter(plan.servers()).await(limit, failures.first()::isCompletedExceptionally);
     if (!failures.all().isEmpty()) {
-      throw new NotReadyException(headline(), failures());
+      throw new NotReadyException(FailureCode.NODES_NOT_READY, headline(), failures());
     }
     if (!silent.isEmpty()) {
       throw new NotReadyException(
+          FailureCode.NODES_NOT_READY,
           headline() + " within " + limit,
           silent.entrySet().stream()
               .map(server -> failure(nodes.get(server.getKey().name()), server.getValue()))
@@ -126,6 +127,9 @@ final class NodeStarter {
         });
     // Nodes that wait for a failed node are not reported as failures.
     return new NotReadyException(
+        failed.isEmpty() && unfinished.isEmpty()
+            ? FailureCode.TIMED_OUT
+            : FailureCode.NODES_NOT_READY,
         headline() + (failed.isEmpty() ? " within " + limit : ""),
         failed.isEmpty() ? unfinished : failed,
         cause);
@@ -222,9 +226,11 @@ final class NodeStarter {
       ChildResponse.await("start", allOrFirstFailure(settled), limit);
     } catch (NotReadyException e) {
       if (!e.failures().isEmpty()) {
-        throw new NotReadyException(headline() + unknownTopicSettings(e), e.failures(), e);
+        throw new NotReadyException(
+            e.code(), headline() + unknownTopicSettings(e), e.failures(), e);
       }
       throw new NotReadyException(
+          FailureCode.NODES_NOT_READY,
           headline() + " within " + limit,
           plan.brokers().stream()
               .map(broker -> nodes.get(broker.name()))

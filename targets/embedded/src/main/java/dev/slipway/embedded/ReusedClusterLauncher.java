@@ -5,6 +5,7 @@ import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerVersions;
@@ -83,7 +84,8 @@ final class ReusedClusterLauncher {
         .orElseThrow(
             () -> {
               requireNotInterrupted();
-              return new NotReadyException("start: not done within " + limit, List.of());
+              return new NotReadyException(
+                  FailureCode.TIMED_OUT, "start: not done within " + limit, List.of());
             });
   }
 
@@ -104,7 +106,7 @@ final class ReusedClusterLauncher {
 
   private static void requireNotInterrupted() {
     if (Thread.currentThread().isInterrupted()) {
-      throw new NotReadyException("start: interrupted", List.of());
+      throw new NotReadyException(FailureCode.INTERRUPTED, "start: interrupted", List.of());
     }
   }
 

@@ -22,6 +22,7 @@ import dev.slipway.kubernetes.internal.advice.EnvironmentReader;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.Maintenance;
 import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
+import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.manifest.Manifests;
@@ -103,7 +104,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public KubernetesTarget forceConflicts() {
-    return new KubernetesTarget(options.forcing());
+    return new KubernetesTarget(options.withForcedConflicts());
   }
 
   /**
@@ -121,7 +122,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   @CheckReturnValue
   public KubernetesTarget keepOldListenersFor(Duration time) {
     return new KubernetesTarget(
-        options.by(
+        options.with(
             options
                 .transition()
                 .keepingOldFor(TimeLimit.positive("time for old exposures", time))));
@@ -146,7 +147,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public KubernetesTarget deleteEmptiedVolumes() {
-    return new KubernetesTarget(options.by(options.transition().discarding()));
+    return new KubernetesTarget(options.with(options.transition().discarding()));
   }
 
   /**
@@ -161,7 +162,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public KubernetesTarget holdBeforeFinalizing() {
-    return new KubernetesTarget(options.by(options.transition().holdingBeforeFinalizing()));
+    return new KubernetesTarget(options.with(options.transition().holdingBeforeFinalizing()));
   }
 
   /**
@@ -173,7 +174,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public KubernetesTarget discardMetadataDifferences() {
-    return new KubernetesTarget(options.by(options.transition().discardingDifferences()));
+    return new KubernetesTarget(options.with(options.transition().discardingDifferences()));
   }
 
   /**
@@ -188,7 +189,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public KubernetesTarget throttleReplication(DataSize perSecond) {
-    return new KubernetesTarget(options.by(options.transition().moving(perSecond)));
+    return new KubernetesTarget(options.with(options.transition().moving(perSecond)));
   }
 
   /**
@@ -222,7 +223,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
               + PrintableText.of(domain)
               + "' (expected: a DNS name in lower case, without a dot at either end)");
     }
-    return new KubernetesTarget(options.on(options.platform().named(domain)));
+    return new KubernetesTarget(options.with(options.platform().named(domain)));
   }
 
   /**
@@ -241,7 +242,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   @CheckReturnValue
   public KubernetesTarget nodePorts(int first, int last) {
     return new KubernetesTarget(
-        options.on(options.platform().withNodePorts(new PortRange(first, last))));
+        options.with(options.platform().withNodePorts(new PortRange(first, last))));
   }
 
   /**
@@ -255,7 +256,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public KubernetesTarget mappedNodePorts(Map<Integer, Endpoint> ports) {
-    return new KubernetesTarget(options.on(options.platform().mapping(ports)));
+    return new KubernetesTarget(options.with(options.platform().mapping(ports)));
   }
 
   @Override
@@ -357,7 +358,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public Changes diff(ClusterSpec spec) {
-    return ClusterDeployer.diff(spec, TargetContext.of(options));
+    return Review.diff(spec, TargetContext.of(options));
   }
 
   /**

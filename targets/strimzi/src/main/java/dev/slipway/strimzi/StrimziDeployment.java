@@ -19,13 +19,13 @@ import dev.slipway.core.target.LazyPage;
 import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
-import dev.slipway.strimzi.internal.deploying.Deletion;
 import dev.slipway.strimzi.internal.deploying.Plans;
+import dev.slipway.strimzi.internal.deploying.ResourceDeletion;
 import dev.slipway.strimzi.internal.deploying.StatusReader;
 import dev.slipway.strimzi.internal.deploying.StrimziAccess;
 import dev.slipway.strimzi.internal.deploying.StrimziCredentials;
 import dev.slipway.strimzi.internal.deploying.Verification;
-import dev.slipway.strimzi.internal.rendering.SecurityChecks;
+import dev.slipway.strimzi.internal.rendering.UnsupportedSecurity;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Comparator;
@@ -141,7 +141,7 @@ public final class StrimziDeployment implements Deployment {
             plan,
             user,
             preferred,
-            (planned, listener) -> SecurityChecks.identifies(listener, planned))
+            (planned, listener) -> UnsupportedSecurity.identifies(listener, planned))
         .listener();
   }
 
@@ -252,7 +252,7 @@ public final class StrimziDeployment implements Deployment {
   @Override
   public void delete() {
     close();
-    new Deletion(target, plan, false).run();
+    new ResourceDeletion(target, plan, false).run();
   }
 
   /**
@@ -266,7 +266,7 @@ public final class StrimziDeployment implements Deployment {
   @Override
   public void deleteWithVolumes() {
     close();
-    new Deletion(target, plan, true).run();
+    new ResourceDeletion(target, plan, true).run();
   }
 
   @Override

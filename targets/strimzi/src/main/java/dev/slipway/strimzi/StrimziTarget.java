@@ -78,7 +78,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
    */
   @CheckReturnValue
   public StrimziTarget forceConflicts() {
-    return new StrimziTarget(options.forcing());
+    return new StrimziTarget(options.withForcedConflicts());
   }
 
   @Override

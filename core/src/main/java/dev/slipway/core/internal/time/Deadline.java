@@ -254,11 +254,10 @@ public final class Deadline {
   }
 
   /** Repeats a request until its result is done or too little time is left for another one. */
-  public <T> T pollRequest(Request<T> request, Predicate<? super T> done)
-      throws ExecutionException, TimeoutException {
-    T result = request.run();
+  public <T> T pollRequest(Supplier<T> request, Predicate<? super T> done) {
+    T result = request.get();
     while (!done.test(result) && sleepBeforeRequest()) {
-      result = request.run();
+      result = request.get();
     }
     return result;
   }

@@ -2,11 +2,15 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.time.Duration;
@@ -18,11 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.common.Cluster;
@@ -62,7 +65,7 @@ record AdvertisedAddressProbe(ExistingClients clients) {
                       () -> check(broker, cluster, notes), AdvertisedAddressProbe::inOwnThread))
           .toList()
           .forEach(result -> results.add(result.join()));
-    } catch (ExecutionException e) {
+    } catch (RequestRefusedException | BrokersUnavailableException e) {
       results.add(
           ProbeResult.failed(
               BOOTSTRAP,
@@ -91,9 +94,9 @@ record AdvertisedAddressProbe(ExistingClients clients) {
     try {
       return withAdmin(
           clients.at(address),
-          admin -> {
+          kafka -> {
             if (!Objects.equals(
-                metadata(admin).clusterResource().clusterId(),
+                metadata(kafka).clusterResource().clusterId(),
                 cluster.clusterResource().clusterId())) {
               return ProbeResult.failed(
                   ADDRESS,
@@ -103,7 +106,7 @@ record AdvertisedAddressProbe(ExistingClients clients) {
                   expected,
                   "the address belongs to another cluster");
             }
-            return otherBroker(admin, broker, notes)
+            return otherBroker(kafka, broker, notes)
                 .map(
                     other ->
                         ProbeResult.failed(
@@ -115,7 +118,7 @@ record AdvertisedAddressProbe(ExistingClients clients) {
                             "addresses were swapped or are shared, or a proxy balances connections across the brokers"))
                 .orElseGet(() -> ProbeResult.passed(ADDRESS, subject, time.elapsed(), expected));
           });
-    } catch (ExecutionException e) {
+    } catch (RequestRefusedException | BrokersUnavailableException e) {
       return ProbeResult.failed(
           ADDRESS,
           subject,
@@ -130,39 +133,38 @@ record AdvertisedAddressProbe(ExistingClients clients) {
    * Returns the id of the broker that responds in place of this one. Only a broker itself returns
    * its settings.
    */
-  private Optional<String> otherBroker(Admin admin, Node broker, Set<String> notes)
-      throws ExecutionException, InterruptedException {
-    try {
-      admin
-          .describeConfigs(
-              List.of(new ConfigResource(ConfigResource.Type.BROKER, broker.idString())))
-          .all()
-          .get();
-      return Optional.empty();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof AuthorizationException) {
-        notes.add(
-            "which broker of the cluster responds at an address is not checked: the user lacks DESCRIBE_CONFIGS for the cluster");
-        return Optional.empty();
-      }
-      Matcher other = OTHER_BROKER.matcher(KafkaErrors.seen(e));
-      if (other.find()) {
-        return Optional.of(other.group(1));
-      }
-      throw e;
+  private Optional<String> otherBroker(KafkaRequests kafka, Node broker, Set<String> notes) {
+    Response<?> response =
+        kafka.response(
+            kafka
+                .admin()
+                .describeConfigs(
+                    List.of(new ConfigResource(ConfigResource.Type.BROKER, broker.idString())))
+                .all());
+    Matcher other = OTHER_BROKER.matcher(response.error().map(KafkaErrors::seen).orElse(""));
+    if (other.find()) {
+      return Optional.of(other.group(1));
     }
+    if (response.unless(AuthorizationException.class).isEmpty()) {
+      notes.add(
+          "which broker of the cluster responds at an address is not checked: the user lacks DESCRIBE_CONFIGS for the cluster");
+    }
+    return Optional.empty();
   }
 
   /**
    * Returns the metadata of the server at the bootstrap address. Each request of the client goes to
    * an advertised address, which may not respond, and it has no public access to its metadata.
    */
-  private Cluster metadata(Admin admin) throws ExecutionException, InterruptedException {
+  private Cluster metadata(KafkaRequests kafka) {
     DescribeClusterResult described =
-        admin.describeCluster(
-            new DescribeClusterOptions().timeoutMs(TimeLimit.millis(clients.limit().dividedBy(2))));
+        kafka
+            .admin()
+            .describeCluster(
+                new DescribeClusterOptions()
+                    .timeoutMs(TimeLimit.millis(clients.limit().dividedBy(2))));
     try {
-      Object metadata = field(admin, "metadataManager");
+      Object metadata = field(kafka.admin(), "metadataManager");
       Optional<Cluster> known =
           Deadline.exact(clients.limit())
               .poll(
@@ -181,7 +183,11 @@ record AdvertisedAddressProbe(ExistingClients clients) {
       // The response has the same addresses, if one of them can be reached.
     }
     return new Cluster(
-        described.clusterId().get(), described.nodes().get(), List.of(), Set.of(), Set.of());
+        kafka.await(described.clusterId()),
+        kafka.await(described.nodes()),
+        List.of(),
+        Set.of(),
+        Set.of());
   }
 
   private static Object field(Object owner, String name) throws ReflectiveOperationException {
@@ -190,28 +196,15 @@ record AdvertisedAddressProbe(ExistingClients clients) {
     return field.get(owner);
   }
 
-  private static <T> T withAdmin(ExistingClients clients, Request<T> request)
-      throws ExecutionException {
-    Admin admin;
-    try {
-      admin = clients.admin();
+  private static <T> T withAdmin(ExistingClients clients, Function<KafkaRequests, T> request) {
+    try (KafkaRequests kafka = clients.admin()) {
+      return request.apply(kafka);
     } catch (NotReadyException e) {
-      throw new ExecutionException(
+      throw KafkaErrors.failure(
+          "no client can be created",
           Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
               .reduce((first, next) -> next)
               .orElse(e));
     }
-    try {
-      return request.with(admin);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ExecutionException(e);
-    } finally {
-      admin.close(Duration.ZERO);
-    }
-  }
-
-  private interface Request<T> {
-    T with(Admin admin) throws ExecutionException, InterruptedException;
   }
 }

@@ -12,8 +12,10 @@ import dev.slipway.verify.internal.existing.AclFormats;
 import dev.slipway.verify.internal.existing.Omissions;
 import dev.slipway.verify.internal.existing.Responses;
 import dev.slipway.verify.internal.existing.TopicSpecs;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,14 +26,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -50,20 +52,19 @@ final class ClusterReader {
    */
   private static final Duration ONE_BROKER = Duration.ofSeconds(15);
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final ExistingClients clients;
-  private final Responses responses;
+  private final Responses responses = new Responses();
   private final Omissions omissions = new Omissions();
 
-  ClusterReader(Admin admin, ExistingClients clients) {
-    this.admin = admin;
+  ClusterReader(KafkaRequests kafka, ExistingClients clients) {
+    this.kafka = kafka;
     this.clients = clients;
-    this.responses = new Responses(e -> clients.failure("reading was interrupted", e));
   }
 
   ClusterDescription read() {
     List<Broker> brokers =
-        required("its brokers can't be listed", admin.describeCluster().nodes()).stream()
+        required("its brokers can't be listed", kafka::brokers).stream()
             .map(
                 node ->
                     new Broker(
@@ -72,17 +73,19 @@ final class ClusterReader {
                         Optional.ofNullable(node.rack())))
             .sorted(Comparator.comparing(Broker::id))
             .toList();
-    KafkaFuture<Collection<AclBinding>> acls = admin.describeAcls(AclBindingFilter.ANY).values();
-    var quotas = admin.describeClientQuotas(ClientQuotaFilter.all()).entities();
-    KafkaFuture<List<String>> users = admin.describeUserScramCredentials().users();
-    KafkaFuture<FeatureMetadata> finalized = admin.describeFeatures().featureMetadata();
+    KafkaFuture<Collection<AclBinding>> acls =
+        kafka.admin().describeAcls(AclBindingFilter.ANY).values();
+    var quotas = kafka.admin().describeClientQuotas(ClientQuotaFilter.all()).entities();
+    KafkaFuture<List<String>> users = kafka.admin().describeUserScramCredentials().users();
+    KafkaFuture<FeatureMetadata> finalized = kafka.admin().describeFeatures().featureMetadata();
     Map<Integer, KafkaFuture<Config>> configs = requestSettings(brokers);
-    Set<String> listed = required("its topics can't be listed", admin.listTopics().names());
-    List<TopicSpec> topics = new TopicSpecs(admin, responses, omissions).read(listed);
+    Set<String> listed = required("its topics can't be listed", new TopicReader(kafka)::names);
+    List<TopicSpec> topics =
+        new TopicSpecs(new TopicReader(kafka), responses, omissions).read(listed);
 
     Map<String, Integer> features = new TreeMap<>();
     responses
-        .optional("features", finalized)
+        .optional("features", kafka.response(finalized))
         .ifPresent(
             all ->
                 all.finalizedFeatures()
@@ -91,9 +94,9 @@ final class ClusterReader {
     configs.forEach(
         (id, config) ->
             responses
-                .optional("settings of brokers", id, config)
+                .optional("settings of brokers", id, kafka.response(config))
                 .ifPresent(read -> settings.put(id, read)));
-    Optional<Collection<AclBinding>> permissions = responses.optional("ACLs", acls);
+    Optional<Collection<AclBinding>> permissions = responses.optional("ACLs", kafka.response(acls));
     boolean isOpen =
         permissions.filter(all -> isOpen(all, hasHiddenTopics(all, listed))).isPresent();
     BrokerTranslator nodes = new BrokerTranslator(brokers, settings, features, isOpen, omissions);
@@ -105,11 +108,11 @@ final class ClusterReader {
             .build();
     Map<QuotaEntity, Map<String, Double>> limits = new HashMap<>();
     responses
-        .optional("quotas", quotas)
+        .optional("quotas", kafka.response(quotas))
         .ifPresent(
             all -> all.forEach((entity, values) -> limits.put(QuotaEntities.of(entity), values)));
     List<String> withPasswords =
-        responses.optional("users with passwords", users).orElse(List.of());
+        responses.optional("users with passwords", kafka.response(users)).orElse(List.of());
     Function<Map<String, String>, ClusterSpec> withNames =
         names -> {
           ClusterSpec.Builder spec = base.toBuilder();
@@ -183,37 +186,32 @@ final class ClusterReader {
             || responses
                 .optional(
                     "own permissions",
-                    admin
-                        .describeCluster(
-                            new DescribeClusterOptions().includeAuthorizedOperations(true))
-                        .authorizedOperations()
-                        .thenApply(
-                            own -> own != null && !own.contains(AclOperation.CLUSTER_ACTION)))
+                    kafka.response(
+                        kafka
+                            .admin()
+                            .describeCluster(
+                                new DescribeClusterOptions().includeAuthorizedOperations(true))
+                            .authorizedOperations()
+                            .thenApply(
+                                own -> own != null && !own.contains(AclOperation.CLUSTER_ACTION))))
                 .orElse(false);
     return isNoSuperUser && denied(List.of("-" + UUID.randomUUID())).isEmpty();
   }
 
   private List<String> denied(List<String> topics) {
-    List<String> denied = new ArrayList<>();
-    admin
-        .describeTopics(topics)
-        .topicNameValues()
-        .forEach(
-            (topic, description) -> {
-              try {
-                responses.await(description);
-              } catch (ExecutionException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                  denied.add(topic);
-                }
-              }
-            });
-    return denied;
+    Map<String, Response<TopicDescription>> denied = new TopicReader(kafka).responses(topics);
+    denied
+        .values()
+        .removeIf(
+            response ->
+                response.error().isEmpty() || response.is(UnknownTopicOrPartitionException.class));
+    return List.copyOf(denied.keySet());
   }
 
   private Map<Integer, KafkaFuture<Config>> requestSettings(List<Broker> brokers) {
     Map<Integer, KafkaFuture<Config>> configs = new TreeMap<>();
-    admin
+    kafka
+        .admin()
         .describeConfigs(
             brokers.stream()
                 .map(
@@ -232,7 +230,8 @@ final class ClusterReader {
   private Optional<Integer> controllers() {
     try {
       return responses
-          .optional("controllers", admin.describeMetadataQuorum().quorumInfo())
+          .optional(
+              "controllers", kafka.response(kafka.admin().describeMetadataQuorum().quorumInfo()))
           .map(quorum -> quorum.voters().size());
     } catch (LinkageError olderClients) {
       omissions.note("not read without kafka-clients 3.3", "controllers");
@@ -240,11 +239,11 @@ final class ClusterReader {
     }
   }
 
-  private <T> T required(String failure, KafkaFuture<T> response) {
-    try {
-      return responses.await(response);
-    } catch (ExecutionException e) {
-      throw clients.failure(failure, e);
-    }
+  private <T> T required(String failure, Supplier<T> request) {
+    return Response.of(request)
+        .orElse(
+            error -> {
+              throw clients.failure(failure, error);
+            });
   }
 }

@@ -1,10 +1,12 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.verify.KafkaClients;
 import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +15,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -43,8 +44,9 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
     return String.valueOf(settings.getOrDefault(key, byDefault));
   }
 
-  Admin admin() {
-    return making(() -> Admin.create(common()));
+  /** Opens an admin client, which itself ends each request at the time limit. */
+  KafkaRequests admin() {
+    return making(() -> KafkaRequests.open(common())).within(Deadline.never());
   }
 
   Consumer<byte[], byte[]> consumer() {
@@ -113,6 +115,7 @@ record ExistingClients(Map<String, Object> settings, String name, Duration limit
   NotReadyException failure(String request, Throwable cause) {
     IllegalStateException failure = KafkaErrors.failure(request, cause);
     return new NotReadyException(
+        FailureCode.TIMED_OUT,
         context()
             + failure.getMessage()
             + "\n  fix: "

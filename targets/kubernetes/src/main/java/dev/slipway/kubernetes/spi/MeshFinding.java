@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.spi;
 
+import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.problem.Severity;
 
@@ -37,16 +38,7 @@ public record MeshFinding(
   /** Returns {@code [MESH-005] place: value (expected: …)}, and the fix in a second line. */
   @Override
   public String toString() {
-    return "["
-        + code.id()
-        + "] "
-        + (severity == Severity.WARNING ? "warning: " : "")
-        + place
-        + ": "
-        + value
-        + " (expected: "
-        + expectation
-        + ")\n      fix: "
-        + fix;
+    return new Finding(code.id(), severity == Severity.WARNING, place, value, expectation, fix)
+        .toString();
   }
 }

@@ -1,6 +1,6 @@
 package dev.slipway.node;
 
-import dev.slipway.node.internal.line.Reason;
+import dev.slipway.node.internal.line.FailureText;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.LogRecord;
@@ -29,7 +29,7 @@ final class FatalLogDetector {
     String message = String.valueOf(logged.getMessage());
     return Optional.ofNullable(logged.getThrown())
         .filter(thrown -> KRAFT_STARTUP.stream().anyMatch(message::contains))
-        .map(Reason::of);
+        .map(FailureText::of);
   }
 
   /**
@@ -53,7 +53,7 @@ final class FatalLogDetector {
     return threadEnded
         ? Optional.of(
             "its thread %s failed: %s"
-                .formatted(Thread.currentThread().getName(), Reason.of(thrown)))
+                .formatted(Thread.currentThread().getName(), FailureText.of(thrown)))
         : Optional.empty();
   }
 

@@ -1,6 +1,6 @@
 package dev.slipway.node;
 
-import dev.slipway.node.internal.line.Reason;
+import dev.slipway.node.internal.line.FailureText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -52,7 +52,8 @@ final class NodeThreads extends ThreadGroup {
     if (!(failure instanceof ExitTrap.NodeExit)) {
       LoggerFactory.getLogger(NodeThreads.class)
           .error("Uncaught in thread {} of {}", thread.getName(), getName(), failure);
-      String reason = "its thread %s failed: %s".formatted(thread.getName(), Reason.of(failure));
+      String reason =
+          "its thread %s failed: %s".formatted(thread.getName(), FailureText.of(failure));
       node().ifPresent(running -> running.fail(reason));
     }
   }

@@ -2,7 +2,7 @@ package dev.slipway.node;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.node.internal.line.FailureBroadcaster;
-import dev.slipway.node.internal.line.Reason;
+import dev.slipway.node.internal.line.FailureText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -90,7 +90,7 @@ final class ServerRun {
       server.run(() -> started.complete(null));
       report("ended unexpectedly");
     } catch (Throwable failure) {
-      report(Reason.of(failure));
+      report(FailureText.of(failure));
     } finally {
       ended.complete(null);
     }
@@ -123,7 +123,7 @@ final class ServerRun {
     }
     failure = reason;
     threads.log().write("%s has failed: %s%n".formatted(id, reason));
-    if (!started.completeExceptionally(new Reason.Described(reason))) {
+    if (!started.completeExceptionally(new FailureText.Described(reason))) {
       broadcaster.failed(id, reason);
     }
     return true;
@@ -133,7 +133,8 @@ final class ServerRun {
     try {
       stop();
     } catch (Exception e) {
-      System.err.println(id + " has failed, and could not be stopped completely: " + Reason.of(e));
+      System.err.println(
+          id + " has failed, and could not be stopped completely: " + FailureText.of(e));
     }
   }
 
@@ -161,7 +162,7 @@ final class ServerRun {
     try {
       act.run();
     } catch (Exception e) {
-      System.err.println(id + " did not stop cleanly: " + Reason.of(e));
+      System.err.println(id + " did not stop cleanly: " + FailureText.of(e));
     }
   }
 
@@ -172,7 +173,7 @@ final class ServerRun {
   void stop() throws InterruptedException, TimeoutException {
     ending.set(true);
     boolean wasStarting =
-        started.completeExceptionally(new Reason.Described("stopped while it was starting"));
+        started.completeExceptionally(new FailureText.Described("stopped while it was starting"));
     Deadline limit = Deadline.adaptive(STOP_LIMIT);
     if (wasStarting) {
       interruptUntilDead(runner, limit);

@@ -63,7 +63,7 @@ final class Rules {
               Map.entry("connect", List.of("core", "embedded", "testkit")),
               Map.entry("registry", List.of("core", "embedded", "testkit")),
               Map.entry("testkit", List.of("core", "dsl", "verify")),
-              Map.entry("spring", List.of("core", "junit5", "testkit")),
+              Map.entry("spring", List.of("core", "junit5", "testkit", "verify")),
               Map.entry("junit5", List.of("core", "dsl", "testkit", "verify"))));
 
   private static final DescribedPredicate<JavaClass> PURE =
@@ -165,6 +165,10 @@ final class Rules {
                 GENERATED_CLASSES_ARE_NOT_PUBLIC,
                 PACKAGES_ARE_NULL_MARKED,
                 EXCEPTIONS_HAVE_MESSAGES,
+                ONE_LAYER_OPENS_ADMIN_CLIENTS,
+                ONE_LAYER_WAITS_FOR_KAFKA,
+                TOPICS_HAVE_ONE_READER_AND_WRITER,
+                FAILURES_STATE_THEIR_CODE,
                 ONLY_DEADLINE_WAITS,
                 FIXED_DELAYS_ARE_LISTED,
                 NO_STATIC_STATE))
@@ -445,6 +449,83 @@ final class Rules {
                           && !call.getOriginOwner().getName().contains(".Immutable")
                           && !call.getOriginOwner().isAssignableTo(Throwable.class)))
           .because("a message contains the value and the expectation");
+
+  private static final String REQUESTS = BASE + "verify.internal.request";
+  private static final String ADMIN = "org.apache.kafka.clients.admin";
+
+  /** The agent runs in a broker, and the examples show only the public API. */
+  private static final DescribedPredicate<JavaClass> APART_FROM_REQUESTS =
+      resideInAnyPackage(
+          BASE + "kubernetes.internal.agent", BASE + "quickstart", BASE + "examples..");
+
+  static final ArchRule ONE_LAYER_OPENS_ADMIN_CLIENTS =
+      noClasses()
+          .that(
+              not(APART_FROM_REQUESTS.or(within(REQUESTS + ".KafkaRequests")))
+                  .as("are not KafkaRequests"))
+          .should()
+          .accessTargetWhere(
+              describe("opens an admin client", access -> isOfAdmin(access.getTarget(), "create")))
+          .because("KafkaRequests checks the version of the library, and sets the class loader");
+
+  static final ArchRule ONE_LAYER_WAITS_FOR_KAFKA =
+      noClasses()
+          .that(
+              not(APART_FROM_REQUESTS.or(resideInAnyPackage(REQUESTS)))
+                  .as("are outside of the layer of requests"))
+          .and(
+              describe(
+                  "use the admin client",
+                  (JavaClass one) ->
+                      one.getAccessesFromSelf().stream()
+                          .anyMatch(
+                              access -> access.getTargetOwner().getPackageName().equals(ADMIN))))
+          .should()
+          .callMethodWhere(
+              describe(
+                  "waits for a future",
+                  call ->
+                      call.getTarget()
+                          .getFullName()
+                          .matches(".*(Future\\.get\\(.*|Deadline\\.await\\(.*Future\\))")))
+          .because("Response tells a refusal from an unavailable cluster")
+          .allowEmptyShould(true);
+
+  static final ArchRule TOPICS_HAVE_ONE_READER_AND_WRITER =
+      noClasses()
+          .that(
+              not(APART_FROM_REQUESTS.or(
+                      within(REQUESTS + ".TopicReader", REQUESTS + ".TopicWriter")))
+                  .as("are neither TopicReader nor TopicWriter"))
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "reads or writes topics",
+                  access ->
+                      isOfAdmin(
+                          access.getTarget(),
+                          "(list|describe|create|delete)Topics|createPartitions")))
+          .because(
+              "these two divide large requests, and allow for topics that are deleted meanwhile");
+
+  private static boolean isOfAdmin(AccessTarget target, String names) {
+    return target.getOwner().getName().matches(ADMIN + ".Admin(Client)?")
+        && target.getName().matches(names);
+  }
+
+  static final ArchRule FAILURES_STATE_THEIR_CODE =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(BASE + "core.problem")
+          .should()
+          .callConstructorWhere(
+              describe(
+                  "creates a failure without a code",
+                  (JavaConstructorCall call) ->
+                      call.getTarget()
+                          .getFullName()
+                          .matches(".*\\.(NotReady|Apply)Exception\\.<init>\\(java.lang.String.*")))
+          .because("callers decide by the code, and a default is often wrong");
 
   static final ArchRule ONLY_DEADLINE_WAITS =
       noClasses()

@@ -12,6 +12,7 @@ import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Until;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -239,7 +240,7 @@ class BadDaysClusterTest {
                 && partition.isr().size() == 2;
     Until.met(() -> SlowFollowers.partitions(admin).anyMatch(ofDead));
     List<TopicPartitionInfo> before = SlowFollowers.partitions(admin).toList();
-    assertThat(new KafkaAdmin(admin).replicas().changeLeadersOf(3))
+    assertThat(new KafkaAdmin(KafkaRequests.of(admin)).replicas().changeLeadersOf(3))
         .isEqualTo(before.stream().filter(ofDead).count());
     Until.met(
         () -> {

@@ -56,6 +56,7 @@ final class KafkaModel {
 
   final Set<AclBinding> acls = new HashSet<>();
   final Map<String, String> passwords = new TreeMap<>();
+  final Map<String, Integer> iterations = new TreeMap<>();
   final Map<ClientQuotaEntity, Map<String, Double>> quotas = new HashMap<>();
 
   /** The brokers that KRaft controllers know, also if they are down. */

@@ -539,9 +539,11 @@ final class ModelAdmin {
   private Object users() {
     DescribeUserScramCredentialsResponseData response =
         new DescribeUserScramCredentialsResponseData();
-    CredentialInfo credential =
-        new CredentialInfo().setMechanism(ScramMechanism.SCRAM_SHA_512.type()).setIterations(4096);
     for (String user : kafka.passwords.keySet()) {
+      CredentialInfo credential =
+          new CredentialInfo()
+              .setMechanism(ScramMechanism.SCRAM_SHA_512.type())
+              .setIterations(kafka.iterations.getOrDefault(user, 4096));
       response
           .results()
           .add(
@@ -559,6 +561,7 @@ final class ModelAdmin {
             .collect(Collectors.toMap(UserScramCredentialAlteration::user, change -> change)),
         (user, change) -> {
           if (change instanceof UserScramCredentialUpsertion next) {
+            kafka.iterations.put(user, next.credentialInfo().iterations());
             kafka.passwords.put(user, new String(next.password(), StandardCharsets.UTF_8));
           } else if (kafka.passwords.remove(user) == null) {
             throw new ResourceNotFoundException(user);

@@ -17,7 +17,8 @@ import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
-import dev.slipway.verify.internal.admin.TopicReader;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
@@ -239,7 +239,8 @@ class ModelContractTest {
 
   private static Map.Entry<String, Consumer<Brokers>> request(
       String name, Consumer<ClusterAdmin> request) {
-    return Map.entry(name, brokers -> request.accept(new KafkaAdmin(brokers.admin)));
+    return Map.entry(
+        name, brokers -> request.accept(new KafkaAdmin(KafkaRequests.of(brokers.admin))));
   }
 
   private static TopicPlan topic(
@@ -258,7 +259,7 @@ class ModelContractTest {
 
   /** Reads all that doesn't depend on where Kafka places replicas. */
   private static List<Object> read(Brokers brokers) {
-    ClusterAdmin admin = new KafkaAdmin(brokers.admin);
+    ClusterAdmin admin = new KafkaAdmin(KafkaRequests.of(brokers.admin));
     Set<String> settings = Set.of("retention.ms", "cleanup.policy", KafkaModel.MINIMUM);
     Map<String, TopicState> topics =
         admin.topics(
@@ -279,7 +280,8 @@ class ModelContractTest {
             .stream()
             .anyMatch(ClusterAdmin.SettingInForce::changed));
     try {
-      for (TopicDescription topic : TopicReader.describe(brokers.admin, topics.keySet()).values()) {
+      for (TopicDescription topic :
+          new TopicReader(KafkaRequests.of(brokers.admin)).describe(topics.keySet())) {
         for (TopicPartitionInfo partition : topic.partitions()) {
           if (partition.replicas().size() > 1) {
             state.add(
@@ -287,7 +289,7 @@ class ModelContractTest {
           }
         }
       }
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (IllegalStateException e) {
       state.add(e.toString());
     }
     return state;

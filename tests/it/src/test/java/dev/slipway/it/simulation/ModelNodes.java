@@ -17,6 +17,7 @@ import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.probe.ServerStatus;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -42,21 +43,22 @@ record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests 
   @Override
   public ClusterAdmin admin(ListenerPlan listener) {
     return new KafkaAdmin(
-        ModelAdmin.of(
-            kafka(),
-            (name, writes, request) ->
-                caller.toKafka(
-                    name,
-                    writes,
-                    outcome ->
-                        request.apply(
-                            kafka().brokers().stream()
-                                    .anyMatch(
-                                        broker ->
-                                            accepts(broker, listener.port(), listener)
-                                                && kafka().hasQuorum(broker))
-                                ? outcome
-                                : ModelAdmin.Outcome.LOST_REQUEST))));
+        KafkaRequests.of(
+            ModelAdmin.of(
+                kafka(),
+                (name, writes, request) ->
+                    caller.toKafka(
+                        name,
+                        writes,
+                        outcome ->
+                            request.apply(
+                                kafka().brokers().stream()
+                                        .anyMatch(
+                                            broker ->
+                                                accepts(broker, listener.port(), listener)
+                                                    && kafka().hasQuorum(broker))
+                                    ? outcome
+                                    : ModelAdmin.Outcome.LOST_REQUEST)))));
   }
 
   private boolean accepts(ServerProcess broker, int port, ListenerPlan client) {
@@ -174,6 +176,7 @@ record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests 
         return simulation.read(
             () -> {
               connect();
+              simulation.logins++;
               return kafka().passwords.entrySet().stream()
                   .anyMatch(
                       user ->

@@ -38,6 +38,8 @@ final class Simulation implements AutoCloseable {
   /** The number of connections to external addresses that have led nowhere. */
   int refusedConnections;
 
+  int logins;
+
   private final List<String> events = new ArrayList<>();
   private final Set<String> violations = new LinkedHashSet<>();
   private final Thread models = new Thread(this::runModels, "simulation");

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.dsl.Slipway;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
@@ -122,6 +124,40 @@ class SimulationTest {
 
   private static Stream<DynamicTest> seeds(LongStream seeds) {
     return seeds.mapToObj(seed -> dynamicTest("seed " + seed, () -> CASES.run(seed)));
+  }
+
+  @Test
+  void logsInOnlyWithPasswordsThatMayHaveChanged() {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      KubernetesTarget target = new Caller(simulation).target;
+      ClusterSpec spec =
+          Slipway.cluster(Layout.COMBINED.spec(simulation.namespace))
+              .secured(
+                  security -> {
+                    security.listener("client", Authentication.SCRAM_SHA_512);
+                    IntStream.range(0, 20)
+                        .forEach(i -> security.user("user-" + i, user -> user.produce("orders")));
+                  })
+              .build();
+      target.deploy(spec).close();
+      int logins = simulation.logins;
+      String password = simulation.kafka.passwords.get("user-7");
+
+      assertThat(target.diff(spec).isEmpty()).isTrue();
+      target.deploy(spec).close();
+      assertThat(simulation.logins).isEqualTo(logins);
+
+      simulation.change(
+          "a password is set with Kafka's tools",
+          () -> {
+            simulation.kafka.passwords.put("user-7", "by hand");
+            simulation.kafka.iterations.put("user-7", 4096);
+          });
+      assertThat(target.diff(spec).toString()).contains("user-7").doesNotContain("user-8");
+      assertThat(simulation.logins).isEqualTo(logins + 1);
+      target.deploy(spec).close();
+      assertThat(simulation.kafka.passwords).containsEntry("user-7", password);
+    }
   }
 
   @Test

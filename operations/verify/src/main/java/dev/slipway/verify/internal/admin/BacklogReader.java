@@ -1,68 +1,44 @@
 package dev.slipway.verify.internal.admin;
 
+import static dev.slipway.verify.internal.request.TopicReader.ids;
+
 import dev.slipway.core.probe.ClusterAdmin.Backlog;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 
 /** Compares the replicas of a broker that are not in sync with their leaders. */
-record BacklogReader(Admin admin) {
-  Optional<Backlog> read(int broker) throws ExecutionException, TimeoutException {
-    if (KafkaAdmin.answer(admin.describeCluster().nodes()).stream()
-        .noneMatch(node -> node.id() == broker)) {
+record BacklogReader(KafkaRequests kafka) {
+  Optional<Backlog> read(int broker) {
+    if (!ids(kafka.brokers()).contains(broker)) {
       return Optional.empty();
     }
     Map<TopicPartition, Integer> leaders = new HashMap<>();
-    for (TopicDescription topic : TopicReader.all(admin)) {
-      for (TopicPartitionInfo partition : topic.partitions()) {
-        if (partition.leader() != null
-            && !partition.leader().isEmpty()
-            && has(partition.replicas(), broker)
-            && !has(partition.isr(), broker)) {
-          leaders.put(
-              new TopicPartition(topic.name(), partition.partition()), partition.leader().id());
-        }
-      }
-    }
+    new TopicReader(kafka)
+        .partitions()
+        .forEach(
+            (key, partition) -> {
+              if (TopicReader.leader(partition) >= 0
+                  && ids(partition.replicas()).contains(broker)
+                  && !ids(partition.isr()).contains(broker)) {
+                leaders.put(key, TopicReader.leader(partition));
+              }
+            });
     long bytes = 0;
-    Map<TopicPartition, Long> own = leaders.isEmpty() ? Map.of() : sizes(broker);
+    Map<TopicPartition, Long> own =
+        leaders.isEmpty() ? Map.of() : kafka.replicaSizes(List.of(broker));
     for (int leader : Set.copyOf(leaders.values())) {
-      for (Map.Entry<TopicPartition, Long> size : sizes(leader).entrySet()) {
+      for (Map.Entry<TopicPartition, Long> size : kafka.replicaSizes(List.of(leader)).entrySet()) {
         if (leaders.getOrDefault(size.getKey(), -1) == leader) {
           bytes += Math.max(0, size.getValue() - own.getOrDefault(size.getKey(), 0L));
         }
       }
     }
     return Optional.of(new Backlog(leaders.size(), bytes));
-  }
-
-  private static boolean has(List<Node> nodes, int broker) {
-    return nodes.stream().anyMatch(node -> node.id() == broker);
-  }
-
-  private Map<TopicPartition, Long> sizes(int broker) throws ExecutionException, TimeoutException {
-    Map<TopicPartition, Long> sizes = new HashMap<>();
-    KafkaAdmin.answer(admin.describeLogDirs(List.of(broker)).allDescriptions())
-        .values()
-        .forEach(
-            folders ->
-                folders
-                    .values()
-                    .forEach(
-                        folder ->
-                            folder
-                                .replicaInfos()
-                                .forEach(
-                                    (partition, replica) -> sizes.put(partition, replica.size()))));
-    return sizes;
   }
 }

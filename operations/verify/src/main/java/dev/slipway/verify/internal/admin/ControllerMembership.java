@@ -3,6 +3,9 @@ package dev.slipway.verify.internal.admin;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.VoterPlan;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,9 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
@@ -33,12 +33,12 @@ import org.apache.kafka.common.errors.VoterNotFoundException;
 final class ControllerMembership {
   private static final String LISTENER = "CONTROLLER";
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final List<VoterPlan> wanted;
   private final Deadline deadline;
 
-  ControllerMembership(Admin admin, List<VoterPlan> wanted, Duration timeout) {
-    this.admin = admin;
+  ControllerMembership(KafkaRequests kafka, List<VoterPlan> wanted, Duration timeout) {
+    this.kafka = kafka;
     this.wanted = wanted;
     this.deadline = Deadline.exact(timeout);
   }
@@ -50,7 +50,7 @@ final class ControllerMembership {
    *
    * @return the completed steps
    */
-  List<String> ensure() throws ExecutionException, TimeoutException {
+  List<String> ensure() {
     List<String> done = new ArrayList<>();
     // A removed controller that joins automatically is added again at once, until its process ends.
     // So each is removed only once.
@@ -58,7 +58,7 @@ final class ControllerMembership {
     Optional<List<VoterPlan>> missing =
         deadline.pollRequest(() -> changeOne(done, left), Optional::isEmpty);
     if (missing.isPresent()) {
-      throw new TimeoutException(
+      throw KafkaErrors.timeout(
           "timeout after " + done + "; not yet in the quorum: " + missing.get());
     }
     return done;
@@ -69,9 +69,8 @@ final class ControllerMembership {
    *
    * @return the voters that were missing; empty if no further change is needed
    */
-  private Optional<List<VoterPlan>> changeOne(List<String> done, Set<Uuid> left)
-      throws ExecutionException, TimeoutException {
-    QuorumInfo quorum = KafkaAdmin.answer(admin.describeMetadataQuorum().quorumInfo());
+  private Optional<List<VoterPlan>> changeOne(List<String> done, Set<Uuid> left) {
+    QuorumInfo quorum = kafka.await(kafka.admin().describeMetadataQuorum().quorumInfo());
     Optional<ReplicaState> leaving =
         quorum.voters().stream()
             .filter(member -> mustBeRemoved(member, quorum))
@@ -106,21 +105,20 @@ final class ControllerMembership {
    * Kafka 3.9 sends new addresses only if no fetch request is open when a timer expires. A leader
    * stores its own.
    */
-  void ensureListeners(Map<String, Integer> ports) throws ExecutionException, TimeoutException {
+  void ensureListeners(Map<String, Integer> ports) {
     for (VoterPlan voter : wanted) {
       Set<RaftVoterEndpoint> endpoints = new HashSet<>();
       ports.forEach(
           (name, port) -> endpoints.add(new RaftVoterEndpoint(name, voter.door().host(), port)));
       if (!deadline.pollRequest(() -> hasOrRequests(voter, endpoints), has -> has)) {
-        throw new TimeoutException("the quorum lacks " + endpoints);
+        throw KafkaErrors.timeout("the quorum lacks " + endpoints);
       }
     }
   }
 
   /** Checks whether a voter has these addresses, and otherwise requests the next change. */
-  private boolean hasOrRequests(VoterPlan voter, Set<RaftVoterEndpoint> endpoints)
-      throws ExecutionException, TimeoutException {
-    QuorumInfo quorum = KafkaAdmin.answer(admin.describeMetadataQuorum().quorumInfo());
+  private boolean hasOrRequests(VoterPlan voter, Set<RaftVoterEndpoint> endpoints) {
+    QuorumInfo quorum = kafka.await(kafka.admin().describeMetadataQuorum().quorumInfo());
     Optional<ReplicaState> member = of(quorum.voters(), voter);
     Optional<ReplicaState> observer = of(quorum.observers(), voter);
     QuorumInfo.Node node = quorum.nodes().get(voter.id());
@@ -133,7 +131,10 @@ final class ControllerMembership {
       leave(member.get());
     } else if (member.isEmpty() && observer.isPresent()) {
       requested(
-          admin.addRaftVoter(voter.id(), observer.get().replicaDirectoryId(), endpoints).all(),
+          kafka
+              .admin()
+              .addRaftVoter(voter.id(), observer.get().replicaDirectoryId(), endpoints)
+              .all(),
           voter.id() + " joined");
     }
     return false;
@@ -172,15 +173,14 @@ final class ControllerMembership {
         .max(Comparator.comparing(replica -> replica.lastFetchTimestamp().orElse(0)));
   }
 
-  private Optional<String> leave(ReplicaState member) throws ExecutionException, TimeoutException {
+  private Optional<String> leave(ReplicaState member) {
     return requested(
-        admin.removeRaftVoter(member.replicaId(), member.replicaDirectoryId()).all(),
+        kafka.admin().removeRaftVoter(member.replicaId(), member.replicaDirectoryId()).all(),
         member.replicaId() + " left");
   }
 
   /** Adds the first missing voter that already replicates the metadata as an observer. */
-  private Optional<String> joinOneOf(List<VoterPlan> missing, QuorumInfo quorum)
-      throws ExecutionException, TimeoutException {
+  private Optional<String> joinOneOf(List<VoterPlan> missing, QuorumInfo quorum) {
     for (VoterPlan voter : missing) {
       Optional<ReplicaState> copying = of(quorum.observers(), voter);
       if (copying.isPresent()) {
@@ -190,8 +190,7 @@ final class ControllerMembership {
     return Optional.empty();
   }
 
-  private Optional<String> join(VoterPlan voter, ReplicaState copying)
-      throws ExecutionException, TimeoutException {
+  private Optional<String> join(VoterPlan voter, ReplicaState copying) {
     RaftVoterEndpoint endpoint =
         new RaftVoterEndpoint(
             voter.door().port() == SecurityPlan.MIGRATION_CONTROLLER_PORT
@@ -200,7 +199,10 @@ final class ControllerMembership {
             voter.door().host(),
             voter.door().port());
     return requested(
-        admin.addRaftVoter(voter.id(), copying.replicaDirectoryId(), Set.of(endpoint)).all(),
+        kafka
+            .admin()
+            .addRaftVoter(voter.id(), copying.replicaDirectoryId(), Set.of(endpoint))
+            .all(),
         voter.id() + " joined");
   }
 
@@ -208,21 +210,15 @@ final class ControllerMembership {
    * Waits for a change of the quorum. The result is empty if the request must be repeated, because
    * the leader has changed or still processes another change.
    */
-  private Optional<String> requested(KafkaFuture<Void> change, String done)
-      throws ExecutionException, TimeoutException {
-    try {
-      deadline.await(change);
-      return Optional.of(done);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RetriableException) {
-        return Optional.empty();
-      }
-      if (e.getCause() instanceof DuplicateVoterException
-          || e.getCause() instanceof VoterNotFoundException) {
-        // The Kafka client repeats requests after a timeout. Then the change is already done.
-        return Optional.of(done);
-      }
-      throw e;
+  private Optional<String> requested(KafkaFuture<Void> change, String done) {
+    Response<Void> response = Response.await(change, deadline);
+    if (response.is(RetriableException.class)) {
+      return Optional.empty();
     }
+    // The Kafka client repeats requests after a timeout. Then the change is already done.
+    if (!response.is(DuplicateVoterException.class)) {
+      response.unless(VoterNotFoundException.class);
+    }
+    return Optional.of(done);
   }
 }

@@ -1,16 +1,15 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
@@ -25,10 +24,10 @@ final class Features {
    */
   private static final short LAST_WITHOUT_OTHERS = 21;
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
 
-  Features(Admin admin) {
-    this.admin = admin;
+  Features(KafkaRequests kafka) {
+    this.kafka = kafka;
   }
 
   /**
@@ -39,9 +38,8 @@ final class Features {
    *
    * @param before an action that runs after the dry run and before the change
    */
-  FeatureChange raise(Duration timeout, Runnable before)
-      throws ExecutionException, TimeoutException {
-    FeatureMetadata now = KafkaAdmin.answer(admin.describeFeatures().featureMetadata());
+  FeatureChange raise(Duration timeout, Runnable before) {
+    FeatureMetadata now = kafka.await(kafka.admin().describeFeatures().featureMetadata());
     Map<String, Short> behind = behind(now);
     if (!behind.containsKey(DefaultFeatures.METADATA)) {
       return new FeatureChange(List.of(), Optional.empty());
@@ -53,21 +51,21 @@ final class Features {
           Optional.of(
               "some new features require kafka-clients 3.9. Deploy again with 3.9 or later"));
     }
-    try {
-      raise(behind, true, timeout);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof InvalidUpdateVersionException) {
-        // Before Kafka 4.4 the registration of a removed controller can't be deleted (KAFKA-20395).
-        return new FeatureChange(
-            List.of(),
-            Optional.of(
-                e.getCause().getMessage()
-                    + " If it was removed, deploy the former number of controllers, then fewer"));
-      }
-      throw e;
+    Response<Void> dryRun = raise(behind, true, timeout);
+    if (dryRun.is(InvalidUpdateVersionException.class)) {
+      // Before Kafka 4.4 the registration of a removed controller can't be deleted (KAFKA-20395).
+      return new FeatureChange(
+          List.of(),
+          dryRun
+              .error()
+              .map(
+                  error ->
+                      error.getMessage()
+                          + " If it was removed, deploy the former number of controllers, then fewer"));
     }
+    dryRun.get();
     before.run();
-    raise(behind, false, timeout);
+    raise(behind, false, timeout).get();
     return new FeatureChange(
         behind.entrySet().stream().map(Map.Entry::toString).toList(), Optional.empty());
   }
@@ -100,24 +98,14 @@ final class Features {
     return behind;
   }
 
-  private void raise(Map<String, Short> levels, boolean rehearse, Duration timeout)
-      throws ExecutionException, TimeoutException {
+  private Response<Void> raise(Map<String, Short> levels, boolean rehearse, Duration timeout) {
     Map<String, FeatureUpdate> updates = new TreeMap<>();
     levels.forEach(
         (feature, level) ->
             updates.put(feature, new FeatureUpdate(level, FeatureUpdate.UpgradeType.UPGRADE)));
-    try {
-      admin
-          .updateFeatures(
-              updates,
-              new UpdateFeaturesOptions()
-                  .validateOnly(rehearse)
-                  .timeoutMs(TimeLimit.millis(timeout)))
-          .all()
-          .get(TimeLimit.millis(timeout), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TimeoutException("interrupted");
-    }
+    UpdateFeaturesOptions options =
+        new UpdateFeaturesOptions().validateOnly(rehearse).timeoutMs(TimeLimit.millis(timeout));
+    return Response.await(
+        kafka.admin().updateFeatures(updates, options).all(), Deadline.exact(timeout));
   }
 }

@@ -2,11 +2,10 @@ package dev.slipway.verify.internal.admin;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
-import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.Backlog;
 import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
@@ -15,9 +14,11 @@ import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.verify.internal.request.Batches;
 import dev.slipway.verify.internal.request.KafkaErrors;
-import java.io.IOException;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,74 +29,41 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Administers a cluster with the Kafka admin client. */
 public final class KafkaAdmin implements ClusterAdmin {
-  /** The time limit for a response, which is also the default of Kafka's clients. */
-  private static final Duration ANSWER = Duration.ofSeconds(30);
-
   /** The time limit for a response to requests that are repeated. */
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final Timeout REQUEST_TIMEOUT = Timeout.exact(Duration.ofSeconds(10));
 
-  private static final int MOST_PROBLEMS = 10;
-
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final KafkaReplicaAdmin replicas;
 
-  public KafkaAdmin(Admin admin) {
-    this.admin = admin;
-    replicas = new KafkaReplicaAdmin(admin);
+  public KafkaAdmin(KafkaRequests kafka) {
+    this.kafka = kafka;
+    replicas = new KafkaReplicaAdmin(kafka);
+  }
+
+  private KafkaRequests within(Duration timeout) {
+    return kafka.within(Deadline.exact(timeout));
   }
 
   @Override
   public Optional<String> whyNotComplete(int brokers) {
-    try {
-      DescribeClusterResult cluster = admin.describeCluster();
-      int registered = wait(cluster.nodes(), REQUEST_TIMEOUT).size();
-      if (registered < brokers) {
-        return Optional.of(registered + " of " + brokers + " brokers are registered");
-      }
-      return present(wait(cluster.controller(), REQUEST_TIMEOUT)).isPresent()
-          ? Optional.empty()
-          : Optional.of("no broker is the controller");
-    } catch (ExecutionException | TimeoutException e) {
-      return Optional.of(unanswered(e));
-    }
+    return kafka.eachWithin(REQUEST_TIMEOUT).whyNotComplete(brokers);
   }
 
   @Override
   public void ensureTopics(List<TopicPlan> topics, Duration timeout) {
-    Deadline deadline = Deadline.exact(timeout);
-    TopicCreation creation = new TopicCreation(admin, topics, deadline);
-    creation.run();
-    List<String> problems = new ArrayList<>(creation.refusals());
-    TopicChanges changes = new TopicChanges(admin, replicas, topics, deadline);
-    problems.addAll(changes.run(creation.there()));
-    if (!problems.isEmpty()) {
-      String message = "topics are not as planned: [" + ShortList.of(problems, MOST_PROBLEMS) + "]";
-      throw creation.wasRefused() || changes.wasRefused()
-          ? new RequestRefusedException(message)
-          : new IllegalStateException(message);
-    }
+    new TopicSynchronizer(within(timeout), replicas, topics).ensure();
   }
 
   @Override
@@ -123,14 +91,7 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public Map<String, TopicState> topics(Map<String, Set<String>> settings) {
-    try {
-      return Deadline.adaptive(ANSWER)
-          .retryRequest(
-              () -> TopicReader.states(admin, settings),
-              UnknownTopicOrPartitionException.class::isInstance);
-    } catch (ExecutionException | TimeoutException e) {
-      throw failure(e);
-    }
+    return TopicSynchronizer.states(new TopicReader(kafka), settings);
   }
 
   @Override
@@ -140,11 +101,8 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public void prepareProbes(List<Integer> brokers, Duration timeout) {
-    try {
-      new ProbeTopic(admin, brokers).ensure(Deadline.exact(timeout));
-    } catch (ExecutionException | TimeoutException leftToTheFirstVerification) {
-      return;
-    }
+    // A failure is left to the first verification.
+    Response.of(() -> new ProbeTopic(within(timeout), brokers).ensure());
   }
 
   /**
@@ -155,29 +113,23 @@ public final class KafkaAdmin implements ClusterAdmin {
    */
   @Override
   public Optional<String> whyNotRestart(int broker) {
-    try {
-      return new RestartCheck(admin).whyNot(broker);
-    } catch (ExecutionException | TimeoutException e) {
-      return Optional.of(unanswered(e));
-    }
+    return Response.of(() -> new RestartCheck(kafka).whyNot(broker)).orElse(KafkaAdmin::unanswered);
   }
 
   @Override
   public Optional<String> whyNotInformed(int broker) {
-    try {
-      return new RestartCheck(admin).whyNotInformed(broker);
-    } catch (ExecutionException | TimeoutException e) {
-      return Optional.of(unanswered(e));
-    }
+    return Response.of(() -> new RestartCheck(kafka).whyNotInformed(broker))
+        .orElse(KafkaAdmin::unanswered);
+  }
+
+  private static Optional<String> unanswered(Throwable error) {
+    return Optional.of("requests to the brokers failed: " + KafkaErrors.seen(error));
   }
 
   @Override
   public Optional<Backlog> backlog(int broker) {
-    try {
-      return new BacklogReader(admin).read(broker);
-    } catch (ExecutionException | TimeoutException unknown) {
-      return Optional.empty();
-    }
+    return Response.of(() -> new BacklogReader(kafka).read(broker))
+        .orElse(unknown -> Optional.empty());
   }
 
   @Override
@@ -190,11 +142,7 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public Optional<Integer> controller() {
-    try {
-      return present(answer(admin.describeCluster().controller())).map(Node::id);
-    } catch (ExecutionException | TimeoutException e) {
-      throw failure(e);
-    }
+    return kafka.controller();
   }
 
   @Override
@@ -202,23 +150,21 @@ public final class KafkaAdmin implements ClusterAdmin {
       Collection<String> keys, Collection<Integer> brokers) {
     List<ConfigResource> resources = brokers.stream().map(KafkaAdmin::resource).toList();
     Map<Integer, Map<String, SettingInForce>> found = new TreeMap<>();
-    try {
-      answer(
-              admin
-                  .describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true))
-                  .all())
-          .forEach(
-              (resource, config) ->
-                  found.put(
-                      Integer.parseInt(resource.name()),
-                      keys.stream()
-                          .flatMap(key -> Stream.ofNullable(config.get(key)))
-                          .filter(entry -> entry.value() != null)
-                          .collect(Collectors.toMap(ConfigEntry::name, KafkaAdmin::inForce))));
-      return found;
-    } catch (ExecutionException | TimeoutException e) {
-      throw failure(e);
-    }
+    kafka
+        .await(
+            kafka
+                .admin()
+                .describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true))
+                .all())
+        .forEach(
+            (resource, config) ->
+                found.put(
+                    Integer.parseInt(resource.name()),
+                    keys.stream()
+                        .flatMap(key -> Stream.ofNullable(config.get(key)))
+                        .filter(entry -> entry.value() != null)
+                        .collect(Collectors.toMap(ConfigEntry::name, KafkaAdmin::inForce))));
+    return found;
   }
 
   private static SettingInForce inForce(ConfigEntry entry) {
@@ -236,50 +182,29 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public void change(int broker, Map<String, Optional<String>> settings, Duration timeout) {
-    change(
-        resource(broker), "settings of broker " + broker + " can't be changed", settings, timeout);
+    within(timeout)
+        .configure(resource(broker), settings)
+        .get("settings of broker " + broker + " can't be changed");
   }
 
   @Override
   public void changeAll(Map<String, Optional<String>> settings, Duration timeout) {
-    ConfigResource all = new ConfigResource(ConfigResource.Type.BROKER, "");
-    change(all, "settings of the brokers can't be changed", settings, timeout);
-  }
-
-  private void change(
-      ConfigResource resource,
-      String refused,
-      Map<String, Optional<String>> settings,
-      Duration timeout) {
-    try {
-      wait(admin.incrementalAlterConfigs(Map.of(resource, changes(settings))).all(), timeout);
-    } catch (ExecutionException | TimeoutException e) {
-      throw KafkaErrors.failure(refused, e);
-    }
-  }
-
-  private static List<AlterConfigOp> changes(Map<String, Optional<String>> settings) {
-    return settings.entrySet().stream()
-        .map(
-            setting ->
-                new AlterConfigOp(
-                    new ConfigEntry(setting.getKey(), setting.getValue().orElse("")),
-                    setting.getValue().isPresent()
-                        ? AlterConfigOp.OpType.SET
-                        : AlterConfigOp.OpType.DELETE))
-        .toList();
+    within(timeout)
+        .configure(new ConfigResource(ConfigResource.Type.BROKER, ""), settings)
+        .get("settings of the brokers can't be changed");
   }
 
   @Override
   public List<String> forgetOwnSettings(Collection<Integer> brokers, Duration timeout) {
     List<String> refused = new ArrayList<>();
-    try {
-      answer(admin.describeConfigs(brokers.stream().map(KafkaAdmin::resource).toList()).all())
-          .forEach((broker, config) -> refused.addAll(deleteOwnSettings(broker, config, timeout)));
-      return refused;
-    } catch (ExecutionException | TimeoutException e) {
-      throw failure(e);
-    }
+    kafka
+        .await(
+            kafka
+                .admin()
+                .describeConfigs(brokers.stream().map(KafkaAdmin::resource).toList())
+                .all())
+        .forEach((broker, config) -> refused.addAll(deleteOwnSettings(broker, config, timeout)));
+    return refused;
   }
 
   /**
@@ -300,11 +225,14 @@ public final class KafkaAdmin implements ClusterAdmin {
     List<String> refused = new ArrayList<>();
     for (Map<String, Optional<String>> together : own.values()) {
       try {
-        change(
-            broker,
-            "settings " + together.keySet() + " of broker " + broker.name() + " can't be deleted",
-            together,
-            timeout);
+        within(timeout)
+            .configure(broker, together)
+            .get(
+                "settings "
+                    + together.keySet()
+                    + " of broker "
+                    + broker.name()
+                    + " can't be deleted");
       } catch (RequestRefusedException e) {
         refused.add(String.valueOf(e.getMessage()));
       }
@@ -318,67 +246,49 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public void forgetTopicSettings(Map<String, Set<String>> settings, Duration timeout) {
-    for (List<Map.Entry<String, Set<String>>> batch :
-        Batches.of(settings.entrySet(), topic -> topic.getValue().size())) {
-      Map<ConfigResource, Collection<AlterConfigOp>> all = new HashMap<>();
-      for (Map.Entry<String, Set<String>> topic : batch) {
-        Map<String, Optional<String>> deletions = new TreeMap<>();
-        topic.getValue().forEach(key -> deletions.put(key, Optional.empty()));
-        all.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.getKey()), changes(deletions));
-      }
-      admin
-          .incrementalAlterConfigs(all)
-          .values()
-          .forEach(
-              (topic, response) -> {
-                try {
-                  wait(response, timeout);
-                } catch (ExecutionException | TimeoutException e) {
-                  if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                    throw KafkaErrors.failure(
-                        "settings of topic " + topic.name() + " can't be deleted", e);
-                  }
-                }
-              });
-    }
+    configureTopics(settings, name -> Optional.empty(), timeout);
   }
 
   @Override
   public void resetTopicSettings(Map<String, Set<String>> settings, Duration timeout) {
-    NewTopic unused = new NewTopic(UUID.randomUUID().toString(), 1, (short) 1);
-    try {
-      Config defaults =
-          wait(
-              admin
-                  .createTopics(List.of(unused), new CreateTopicsOptions().validateOnly(true))
-                  .config(unused.name()),
+    Config defaults = new TopicWriter(within(timeout)).defaults();
+    // One topic after the other, so that an interruption leaves at most one with these values.
+    settings.forEach(
+        (topic, names) -> {
+          configureTopics(
+              Map.of(topic, names),
+              name -> Optional.ofNullable(defaults.get(name)).map(ConfigEntry::value),
               timeout);
-      for (Map.Entry<String, Set<String>> topic : settings.entrySet()) {
-        Map<String, Optional<String>> values = new TreeMap<>();
-        topic
-            .getValue()
-            .forEach(
-                key ->
-                    values.put(
-                        key, Optional.ofNullable(defaults.get(key)).map(ConfigEntry::value)));
-        change(
-            new ConfigResource(ConfigResource.Type.TOPIC, topic.getKey()),
-            "settings of topic " + topic.getKey() + " can't be reset",
-            values,
-            timeout);
-        forgetTopicSettings(Map.of(topic.getKey(), topic.getValue()), timeout);
-      }
-    } catch (ExecutionException | TimeoutException e) {
-      throw failure(e);
-    }
+          forgetTopicSettings(Map.of(topic, names), timeout);
+        });
+  }
+
+  private void configureTopics(
+      Map<String, Set<String>> settings,
+      Function<String, Optional<String>> value,
+      Duration timeout) {
+    Map<ConfigResource, Map<String, Optional<String>>> changes = new HashMap<>();
+    settings.forEach(
+        (topic, names) ->
+            changes.put(
+                TopicReader.resource(topic),
+                names.stream().collect(Collectors.toMap(name -> name, value))));
+    kafka
+        .eachWithin(Timeout.exact(timeout))
+        .configure(changes)
+        .forEach(
+            (topic, response) -> {
+              if (!response.is(UnknownTopicOrPartitionException.class)) {
+                response.get("settings of topic " + topic.name() + " can't be changed");
+              }
+            });
   }
 
   @Override
   public FeatureChange finishUpgrade(Duration timeout, Runnable before) {
     try {
-      return new Features(admin).raise(timeout, before);
-    } catch (ExecutionException | TimeoutException e) {
-      throw KafkaErrors.failure("features can't be upgraded", e);
+      return Response.of(() -> new Features(kafka).raise(timeout, before))
+          .get("features can't be upgraded");
     } catch (LinkageError e) {
       throw new IllegalStateException("upgrading features requires kafka-clients 3.3 or later", e);
     }
@@ -387,9 +297,8 @@ public final class KafkaAdmin implements ClusterAdmin {
   @Override
   public List<String> ensureMembers(List<VoterPlan> members, Duration timeout) {
     try {
-      return new ControllerMembership(admin, members, timeout).ensure();
-    } catch (ExecutionException | TimeoutException e) {
-      throw KafkaErrors.failure("controllers can't be added or removed", e);
+      return Response.of(new ControllerMembership(kafka, members, timeout)::ensure)
+          .get("controllers can't be added or removed");
     } catch (LinkageError e) {
       throw new IllegalStateException(
           "adding and removing controllers requires kafka-clients 3.9 or later", e);
@@ -400,9 +309,7 @@ public final class KafkaAdmin implements ClusterAdmin {
   public void ensureMemberListeners(
       List<VoterPlan> members, Map<String, Integer> listeners, Duration timeout) {
     try {
-      new ControllerMembership(admin, members, timeout).ensureListeners(listeners);
-    } catch (ExecutionException | TimeoutException e) {
-      throw failure(e);
+      new ControllerMembership(kafka, members, timeout).ensureListeners(listeners);
     } catch (LinkageError e) {
       throw new IllegalStateException(
           "changing the listeners of controllers requires kafka-clients 3.9 or later", e);
@@ -416,29 +323,17 @@ public final class KafkaAdmin implements ClusterAdmin {
 
   @Override
   public List<Delta> userChanges(UserUpdate users, boolean logsIn) {
-    try {
-      return new UserSynchronizer(admin, users).changes(logsIn);
-    } catch (ExecutionException | TimeoutException | IOException e) {
-      throw failure(e);
-    }
+    return new UserSynchronizer(kafka, users).changes(logsIn);
   }
 
   @Override
   public void ensureUsers(UserUpdate users, Duration timeout) {
-    try {
-      new UserSynchronizer(admin, users).ensure(Deadline.exact(timeout));
-    } catch (ExecutionException | TimeoutException | IOException e) {
-      throw failure(e);
-    }
+    new UserSynchronizer(kafka, users).ensure(Deadline.exact(timeout));
   }
 
   @Override
   public void ensurePermissions(UserUpdate users) {
-    try {
-      new UserSynchronizer(admin, users).ensurePermissions();
-    } catch (ExecutionException | TimeoutException | IOException e) {
-      throw failure(e);
-    }
+    new UserSynchronizer(kafka, users).ensurePermissions();
   }
 
   @Override
@@ -455,36 +350,8 @@ public final class KafkaAdmin implements ClusterAdmin {
     return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
   }
 
-  static String unanswered(Exception failure) {
-    return "requests to the brokers failed: " + KafkaErrors.seen(failure);
-  }
-
-  /**
-   * Returns the exception for a failed request. Its type shows whether the request can be repeated.
-   */
-  static IllegalStateException failure(Exception cause) {
-    return cause instanceof TimeoutException
-            || cause instanceof IOException
-            || cause.getCause() instanceof RetriableException
-        ? new BrokersUnavailableException(unanswered(cause), cause)
-        : KafkaErrors.failure("requests to the brokers failed", cause);
-  }
-
-  private static Optional<Node> present(Node node) {
-    return Optional.ofNullable(node).filter(known -> !known.isEmpty());
-  }
-
-  public static <T> T answer(KafkaFuture<T> future) throws ExecutionException, TimeoutException {
-    return Deadline.adaptive(ANSWER).await(future);
-  }
-
-  static <T> T wait(KafkaFuture<T> future, Duration limit)
-      throws ExecutionException, TimeoutException {
-    return Deadline.exact(limit).await(future);
-  }
-
   @Override
   public void close() {
-    admin.close(Duration.ZERO);
+    kafka.close();
   }
 }

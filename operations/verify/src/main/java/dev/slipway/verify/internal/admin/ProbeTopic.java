@@ -1,7 +1,11 @@
 package dev.slipway.verify.internal.admin;
 
-import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,20 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
-import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.TopicExistsException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * The topic for test records. It has one partition for each broker, with that broker as the
@@ -31,13 +28,13 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 public final class ProbeTopic {
   private static final int REPLICAS = 3;
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final List<Integer> ids;
   private final int brokers;
 
   /** Creates the topic of the brokers with these ids, which get the partitions in this order. */
-  public ProbeTopic(Admin admin, List<Integer> ids) {
-    this.admin = admin;
+  public ProbeTopic(KafkaRequests kafka, List<Integer> ids) {
+    this.kafka = kafka;
     this.ids = ids;
     this.brokers = ids.size();
   }
@@ -51,59 +48,50 @@ public final class ProbeTopic {
    *
    * @return the leader of each partition
    */
-  public Map<Integer, Integer> ensure(Deadline deadline)
-      throws ExecutionException, TimeoutException {
+  public Map<Integer, Integer> ensure() {
+    // A broker may not be registered yet, or the controller may have lost its ZooKeeper session.
     Map<Integer, Integer> leaders =
-        deadline.retryRequest(
-            () -> {
-              complete(deadline);
-              return leaders(deadline);
-            },
-            // A broker may not be registered yet, or the controller may have lost its ZooKeeper
-            // session.
-            cause -> true);
+        kafka
+            .retry(
+                Throwable.class,
+                () -> {
+                  complete();
+                  return leaders();
+                })
+            .get();
     if (leaders.isEmpty()) {
-      throw new TimeoutException("no leader of its partitions is known");
+      throw KafkaErrors.timeout("no leader of its partitions is known");
     }
     return leaders;
   }
 
-  private void complete(Deadline deadline) throws ExecutionException, TimeoutException {
-    List<TopicPartitionInfo> there = partitions(deadline);
+  private void complete() {
+    List<TopicPartitionInfo> there = partitions();
     if (there.isEmpty()) {
-      create(deadline);
+      create();
       return;
     }
     if (there.size() < brokers) {
       // Kafka refuses an assignment with another number of replicas than the topic has, and the
       // partitions may have different numbers after brokers were added.
-      deadline.await(
-          admin
-              .createPartitions(Map.of(ClusterPlan.PROBE_TOPIC, NewPartitions.increaseTo(brokers)))
-              .all());
-      there = deadline.pollRequest(() -> partitions(deadline), now -> now.size() >= brokers);
+      new TopicWriter(kafka).add(Map.of(ClusterPlan.PROBE_TOPIC, brokers));
+      there = kafka.deadline().pollRequest(this::partitions, now -> now.size() >= brokers);
     }
-    restoreAssignment(there, deadline);
+    restoreAssignment(there);
   }
 
-  private List<TopicPartitionInfo> partitions(Deadline deadline)
-      throws ExecutionException, TimeoutException {
-    try {
-      return describe(deadline).partitions();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-        return List.of();
-      }
-      throw e;
-    }
+  private List<TopicPartitionInfo> partitions() {
+    return new TopicReader(kafka)
+        .existing(List.of(ClusterPlan.PROBE_TOPIC)).stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .toList();
   }
 
   /**
    * Reassigns partitions to their own brokers. After a change of the number of brokers, partitions
    * can be on others or have too few replicas.
    */
-  private void restoreAssignment(List<TopicPartitionInfo> there, Deadline deadline)
-      throws ExecutionException, TimeoutException {
+  private void restoreAssignment(List<TopicPartitionInfo> there) {
     List<List<Integer>> homes = replicas();
     Map<TopicPartition, Optional<NewPartitionReassignment>> misplaced = new HashMap<>();
     for (TopicPartitionInfo partition : there) {
@@ -116,25 +104,21 @@ public final class ProbeTopic {
       }
     }
     if (!misplaced.isEmpty()) {
-      deadline.await(admin.alterPartitionReassignments(misplaced).all());
+      kafka.await(kafka.admin().alterPartitionReassignments(misplaced).all());
     }
   }
 
-  private void create(Deadline deadline) throws ExecutionException, TimeoutException {
+  private void create() {
     Map<Integer, List<Integer>> assignment = new HashMap<>();
-    List<List<Integer>> replicas = replicas();
-    for (int broker = 0; broker < brokers; broker++) {
-      assignment.put(broker, replicas.get(broker));
-    }
+    replicas().forEach(replicas -> assignment.put(assignment.size(), replicas));
     NewTopic topic =
         new NewTopic(ClusterPlan.PROBE_TOPIC, assignment)
             .configs(Map.of("retention.ms", "3600000", "cleanup.policy", "delete"));
-    try {
-      deadline.await(admin.createTopics(Set.of(topic)).all());
-    } catch (ExecutionException e) {
+    // The leaders are checked afterwards, since a broker that is down is no failure of this topic.
+    for (Throwable error : new TopicWriter(kafka).request(List.of(topic)).values()) {
       // Another verification can create the topic at the same time.
-      if (!(e.getCause() instanceof TopicExistsException)) {
-        throw e;
+      if (!(error instanceof TopicExistsException)) {
+        throw KafkaErrors.failure("the probe topic can't be created", error);
       }
     }
   }
@@ -152,17 +136,19 @@ public final class ProbeTopic {
   }
 
   /** Returns the leader of each partition, after an election of the preferred leaders. */
-  private Map<Integer, Integer> leaders(Deadline deadline) {
+  private Map<Integer, Integer> leaders() {
     boolean[] elected = {false};
-    return deadline.check(
-        () -> {
-          Map<Integer, Integer> leaders = currentLeaders(deadline);
-          if (!elected[0] && leaders.size() == brokers && !preferred(leaders)) {
-            elected[0] = elect(leaders, deadline);
-          }
-          return leaders;
-        },
-        leaders -> leaders.size() == brokers && preferred(leaders));
+    return kafka
+        .deadline()
+        .check(
+            () -> {
+              Map<Integer, Integer> leaders = currentLeaders();
+              if (!elected[0] && leaders.size() == brokers && !preferred(leaders)) {
+                elected[0] = elect(leaders);
+              }
+              return leaders;
+            },
+            leaders -> leaders.size() == brokers && preferred(leaders));
   }
 
   private boolean preferred(Map<Integer, Integer> leaders) {
@@ -170,24 +156,19 @@ public final class ProbeTopic {
         .allMatch(entry -> ids.get(entry.getKey()).equals(entry.getValue()));
   }
 
-  private Map<Integer, Integer> currentLeaders(Deadline deadline) {
+  private Map<Integer, Integer> currentLeaders() {
     Map<Integer, Integer> leaders = new HashMap<>();
-    try {
-      for (TopicPartitionInfo partition : describe(deadline).partitions()) {
-        Node leader = partition.leader();
-        // Partitions of removed brokers remain, since Kafka can't remove partitions.
-        if (partition.partition() < brokers && leader != null && !leader.isEmpty()) {
-          leaders.put(partition.partition(), leader.id());
-        }
+    // After a failure, the next check requests the topic again.
+    for (TopicPartitionInfo partition : Response.of(this::partitions).orElse(error -> List.of())) {
+      // Partitions of removed brokers remain, since Kafka can't remove partitions.
+      if (partition.partition() < brokers && TopicReader.leader(partition) >= 0) {
+        leaders.put(partition.partition(), TopicReader.leader(partition));
       }
-    } catch (ExecutionException | TimeoutException e) {
-      // The broker may not have the topic yet. The next check requests it again.
-      return leaders;
     }
     return leaders;
   }
 
-  private boolean elect(Map<Integer, Integer> leaders, Deadline deadline) {
+  private boolean elect(Map<Integer, Integer> leaders) {
     Set<TopicPartition> misplaced = new HashSet<>();
     leaders.forEach(
         (partition, leader) -> {
@@ -195,25 +176,15 @@ public final class ProbeTopic {
             misplaced.add(partition(partition));
           }
         });
-    try {
-      // With any other error, a preferred leader is not in sync yet, and the next check tries
-      // again.
-      return deadline
-          .await(admin.electLeaders(ElectionType.PREFERRED, misplaced).partitions())
-          .values()
-          .stream()
-          .flatMap(Optional::stream)
-          .allMatch(ElectionNotNeededException.class::isInstance);
-    } catch (ExecutionException | TimeoutException e) {
-      return false;
-    }
-  }
-
-  private TopicDescription describe(Deadline deadline) throws ExecutionException, TimeoutException {
-    return deadline
-        .await(admin.describeTopics(Set.of(ClusterPlan.PROBE_TOPIC)).allTopicNames())
-        .values()
-        .iterator()
-        .next();
+    // With any other error, a preferred leader is not in sync yet, and the next check tries again.
+    return kafka
+        .response(kafka.admin().electLeaders(ElectionType.PREFERRED, misplaced).partitions())
+        .value()
+        .filter(
+            errors ->
+                errors.values().stream()
+                    .flatMap(Optional::stream)
+                    .allMatch(ElectionNotNeededException.class::isInstance))
+        .isPresent();
   }
 }

@@ -1,26 +1,25 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /** Finds the reasons why the other brokers can't take the place of one that restarts. */
-record RestartCheck(Admin admin) {
+record RestartCheck(KafkaRequests kafka) {
   /** The age of metadata that counts as current. A broker fetches at least twice a second. */
   private static final long CURRENT_MILLIS = 2_000;
 
-  Optional<String> whyNotInformed(int broker) throws ExecutionException, TimeoutException {
-    QuorumInfo quorum = KafkaAdmin.answer(admin.describeMetadataQuorum().quorumInfo());
+  Optional<String> whyNotInformed(int broker) {
+    QuorumInfo quorum = kafka.await(kafka.admin().describeMetadataQuorum().quorumInfo());
     Map<Integer, Long> caughtUp = new HashMap<>();
     Stream.concat(quorum.voters().stream(), quorum.observers().stream())
         .forEach(
@@ -30,7 +29,7 @@ record RestartCheck(Admin admin) {
     // All times are those of the leader, which is always caught up.
     long oldest = Collections.max(caughtUp.values()) - CURRENT_MILLIS;
     List<Integer> behind =
-        KafkaAdmin.answer(admin.describeCluster().nodes()).stream()
+        kafka.brokers().stream()
             .map(Node::id)
             .filter(id -> id != broker && caughtUp.getOrDefault(id, Long.MIN_VALUE) < oldest)
             .sorted()
@@ -40,20 +39,21 @@ record RestartCheck(Admin admin) {
         : Optional.of("brokers " + behind + " lack the current metadata");
   }
 
-  Optional<String> whyNot(int broker) throws ExecutionException, TimeoutException {
+  Optional<String> whyNot(int broker) {
     // The minimum matters only for topics with another replica that is not in sync.
     List<TopicDescription> topics =
-        TopicReader.all(admin).stream()
-            .filter(
-                topic ->
-                    topic.partitions().stream()
-                        .anyMatch(
-                            partition ->
-                                reason(broker, topic.name(), partition, Integer.MAX_VALUE)
-                                    .isPresent()))
-            .toList();
+        new TopicReader(kafka)
+            .all().stream()
+                .filter(
+                    topic ->
+                        topic.partitions().stream()
+                            .anyMatch(
+                                partition ->
+                                    reason(broker, topic.name(), partition, Integer.MAX_VALUE)
+                                        .isPresent()))
+                .toList();
     Map<String, Integer> minimums =
-        TopicMinimums.inForce(admin, topics.stream().map(TopicDescription::name).toList());
+        new TopicReader(kafka).minimums(topics.stream().map(TopicDescription::name).toList());
     for (TopicDescription topic : topics) {
       for (TopicPartitionInfo partition : topic.partitions()) {
         Optional<String> reason =

@@ -1,25 +1,18 @@
 package dev.slipway.verify.internal.existing;
 
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.verify.internal.request.Response;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Waits for the responses of a cluster, and collects the requests that have failed. */
+/** Collects the requests that have failed while a cluster is read. */
 public final class Responses {
-  private final Function<InterruptedException, RuntimeException> interruption;
   private final Omissions failures = new Omissions();
   private boolean wasDenied;
-
-  /** Creates the collection, with the exception for an interrupted wait. */
-  public Responses(Function<InterruptedException, RuntimeException> interruption) {
-    this.interruption = interruption;
-  }
 
   public List<String> failures() {
     return failures.lines();
@@ -30,37 +23,31 @@ public final class Responses {
     return wasDenied;
   }
 
-  public <T> Optional<T> optional(String what, KafkaFuture<T> response) {
+  public <T> Optional<T> optional(String what, Response<T> response) {
     return optional(what, "", response);
   }
 
-  /** Returns a response; empty if the cluster lacks such things, or if they can't be read. */
-  public <T> Optional<T> optional(String what, Object name, KafkaFuture<T> response) {
-    try {
-      return Optional.of(await(response));
-    } catch (ExecutionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      wasDenied |= cause instanceof AuthorizationException;
-      if (!(cause instanceof SecurityDisabledException
-          || cause instanceof UnknownTopicOrPartitionException)) {
-        String reason = what + " can't be read (" + cause.getClass().getSimpleName() + ")";
-        if (name.equals("")) {
-          failures.add(reason);
-        } else {
-          failures.add(reason, name);
-        }
+  /** Returns a result; empty if the cluster lacks such things, or if they can't be read. */
+  public <T> Optional<T> optional(String what, Object name, Response<T> response) {
+    Throwable error = response.error().orElse(null);
+    if (error instanceof InterruptedException) {
+      throw new NotReadyException(
+          FailureCode.INTERRUPTED,
+          "reading the cluster was interrupted; nothing was changed",
+          List.of(),
+          error);
+    }
+    wasDenied |= error instanceof AuthorizationException;
+    if (error != null
+        && !(error instanceof SecurityDisabledException)
+        && !(error instanceof UnknownTopicOrPartitionException)) {
+      String reason = what + " can't be read (" + error.getClass().getSimpleName() + ")";
+      if (name.equals("")) {
+        failures.add(reason);
+      } else {
+        failures.add(reason, name);
       }
-      return Optional.empty();
     }
-  }
-
-  /** Waits for a response. The client ends each request at the time limit. */
-  public <T> T await(KafkaFuture<T> response) throws ExecutionException {
-    try {
-      return response.get();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw interruption.apply(e);
-    }
+    return response.value();
   }
 }

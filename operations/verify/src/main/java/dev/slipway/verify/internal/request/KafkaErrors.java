@@ -1,7 +1,9 @@
 package dev.slipway.verify.internal.request;
 
+import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
 
@@ -39,15 +41,21 @@ public final class KafkaErrors {
     };
   }
 
-  private static Throwable root(Throwable failure) {
-    return failure instanceof ExecutionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
+  /** Returns the error of Kafka's client, without the exceptions that only carry it. */
+  public static Throwable root(Throwable failure) {
+    boolean carries =
+        failure instanceof ExecutionException
+            || failure instanceof RequestRefusedException
+            || failure instanceof BrokersUnavailableException;
+    Throwable cause = failure.getCause();
+    return carries && cause != null ? root(cause) : failure;
   }
 
   /** Checks whether Kafka has refused a request, which would fail again. */
   public static boolean isRefusal(Throwable failure) {
-    return root(failure) instanceof ApiException && !(root(failure) instanceof RetriableException);
+    Throwable root = root(failure);
+    return root instanceof RequestRefusedException
+        || (root instanceof ApiException && !(root instanceof RetriableException));
   }
 
   /** Returns the exception for a failed request, whose type shows whether Kafka has refused it. */
@@ -55,6 +63,11 @@ public final class KafkaErrors {
     String message = request + ": " + seen(failure);
     return isRefusal(failure)
         ? new RequestRefusedException(message, failure)
-        : new IllegalStateException(message, failure);
+        : new BrokersUnavailableException(message, failure);
+  }
+
+  /** Returns the exception for a state that the brokers haven't reached within the time limit. */
+  public static BrokersUnavailableException timeout(String reason) {
+    return new BrokersUnavailableException(reason, new TimeoutException(reason));
   }
 }

@@ -1,7 +1,18 @@
-/** Batches and errors of the requests that probes and administration send. */
+/**
+ * The layer through which all modules use Kafka's admin client. Start at {@link
+ * dev.slipway.verify.internal.request.KafkaRequests}.
+ */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.backup.*"})
+    consumers = {
+      "dev.slipway.backup.*",
+      "dev.slipway.bitnami.*",
+      "dev.slipway.junit5.*",
+      "dev.slipway.node.*",
+      "dev.slipway.page.*",
+      "dev.slipway.spring.*",
+      "dev.slipway.testkit.*"
+    })
 @NullMarked
 package dev.slipway.verify.internal.request;
 

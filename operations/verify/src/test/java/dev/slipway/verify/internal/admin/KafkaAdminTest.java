@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,7 +21,8 @@ class KafkaAdminTest {
   @Test
   void reportsReasonForFailedRequests() throws IOException {
     try (Socket unreachable = new Socket();
-        ClusterAdmin admin = new KafkaAdmin(Admin.create(settings(unreachable)))) {
+        ClusterAdmin admin =
+            new KafkaAdmin(KafkaRequests.of(Admin.create(settings(unreachable))))) {
       assertThat(admin.whyNotComplete(1))
           .hasValueSatisfying(
               reason ->

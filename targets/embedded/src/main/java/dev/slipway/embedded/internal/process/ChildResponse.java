@@ -1,6 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,11 +24,13 @@ public final class ChildResponse {
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new NotReadyException(
+          cause instanceof NodeFailure ? FailureCode.NODES_NOT_READY : FailureCode.TIMED_OUT,
           what + (cause instanceof InterruptedException ? ": interrupted" : ": failed"),
           cause instanceof NodeFailure failure ? List.of(failure.reported()) : List.of(),
           cause);
     } catch (TimeoutException e) {
-      throw new NotReadyException(what + ": not done within " + deadline, List.of(), e);
+      throw new NotReadyException(
+          FailureCode.TIMED_OUT, what + ": not done within " + deadline, List.of(), e);
     }
   }
 }

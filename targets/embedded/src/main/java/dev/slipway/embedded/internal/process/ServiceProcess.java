@@ -2,6 +2,7 @@ package dev.slipway.embedded.internal.process;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
@@ -61,7 +62,10 @@ public final class ServiceProcess implements AutoCloseable {
         created.close();
       }
       throw new NotReadyException(
-          name + ": its JVM could not be launched: " + e.getMessage(), List.of(), e);
+          FailureCode.TARGET_UNAVAILABLE,
+          name + ": its JVM could not be launched: " + e.getMessage(),
+          List.of(),
+          e);
     }
   }
 
@@ -185,6 +189,7 @@ public final class ServiceProcess implements AutoCloseable {
   /** Returns an exception with the last lines of the log. */
   public NotReadyException failure(String reason) {
     return new NotReadyException(
+        FailureCode.NODES_NOT_READY,
         name + " has failed",
         List.of(new NotReadyException.NodeFailure(name, reason, log().toString(), lastLogLines())));
   }

@@ -8,6 +8,7 @@ import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -30,6 +31,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -80,10 +82,24 @@ public final class Applier {
   public Map<HasMetadata, ObjectChange> changes(
       Collection<HasMetadata> wanted, ExistingObjects observed) {
     List<HasMetadata> digested = wanted.stream().map(this::digested).toList();
+    // Namespaces come first, since nothing has to be read in one that is missing.
+    Map<String, Optional<HasMetadata>> namespaces = new HashMap<>();
+    digested.stream()
+        .filter(Namespace.class::isInstance)
+        .forEach(
+            namespace ->
+                namespaces.put(
+                    namespace.getMetadata().getName(),
+                    requests
+                        .atOnce(
+                            List.<Supplier<Optional<HasMetadata>>>of(
+                                () -> find(namespace, observed)))
+                        .get(0)));
     List<Optional<HasMetadata>> there =
         requests.atOnce(
             digested.stream()
-                .<Supplier<Optional<HasMetadata>>>map(object -> () -> find(object, observed))
+                .<Supplier<Optional<HasMetadata>>>map(
+                    object -> () -> find(object, observed, namespaces))
                 .toList());
     Map<HasMetadata, ObjectChange> changes = new LinkedHashMap<>();
     for (int i = 0; i < digested.size(); i++) {
@@ -91,6 +107,16 @@ public final class Applier {
       change(object, there.get(i)).ifPresent(change -> changes.put(object, change));
     }
     return changes;
+  }
+
+  private Optional<HasMetadata> find(
+      HasMetadata wanted, ExistingObjects observed, Map<String, Optional<HasMetadata>> namespaces) {
+    if (wanted instanceof Namespace) {
+      return namespaces.getOrDefault(wanted.getMetadata().getName(), Optional.empty());
+    }
+    return Optional.empty().equals(namespaces.get(wanted.getMetadata().getNamespace()))
+        ? Optional.empty()
+        : find(wanted, observed);
   }
 
   /**
@@ -174,6 +200,7 @@ public final class Applier {
     List<String> refused = refusals.toList();
     if (!refused.isEmpty()) {
       throw new ApplyException(
+          FailureCode.API_SERVER_ERROR,
           "the API server would refuse changes; "
               + touched
               + "\n  - "

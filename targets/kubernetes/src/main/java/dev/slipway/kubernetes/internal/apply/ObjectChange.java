@@ -6,7 +6,6 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.internal.review.DeltaTexts;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.apply;
 
+import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -230,16 +231,11 @@ public record VolumeExpansion(
         refused.add(Ownership.named(claim) + ": " + ApiServerError.reason(e));
       }
     }
-    if (!refused.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.UNSUPPORTED_CHANGE,
-          "Cluster '"
-              + cluster
-              + "': volumes can't be expanded; nothing was changed\n  - "
-              + String.join("\n  - ", refused)
-              + "\n  fix: keep their size, or restore a backup into a cluster with larger ones;"
-              + " a StorageClass permits expansion by allowVolumeExpansion");
-    }
+    Findings.requireNone(
+        FailureCode.UNSUPPORTED_CHANGE,
+        "Cluster '" + cluster + "': volumes can't be expanded",
+        refused,
+        "keep their size, or restore a backup into a cluster with larger ones; a StorageClass permits expansion by allowVolumeExpansion");
   }
 
   /** Patches the size alone, so that it does not conflict with other changes of the claim. */
@@ -290,6 +286,7 @@ public record VolumeExpansion(
                 TimeUnit.MILLISECONDS);
       } catch (KubernetesClientTimeoutException e) {
         throw new NotReadyException(
+            FailureCode.TIMED_OUT,
             "Cluster '"
                 + cluster
                 + "': "

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.await;
 
 import dev.slipway.core.plan.CompanionPlan;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
@@ -103,6 +104,7 @@ public final class MonitoringAwaiter {
 
   private NotReadyException failure() {
     return new NotReadyException(
+        FailureCode.NODES_NOT_READY,
         "Cluster '"
             + cluster
             + "' serves, but its monitoring is not ready within "

@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
 import dev.slipway.kubernetes.internal.pods.PodCreationFailure;
@@ -290,6 +291,7 @@ public final class PodReadinessAwaiter {
 
   private NotReadyException failure(String what) {
     return new NotReadyException(
+        FailureCode.NODES_NOT_READY,
         "Cluster '" + plan.name() + "'" + what,
         created.stream().filter(name -> !serves(name)).map(diagnosis::of).toList());
   }

@@ -47,7 +47,7 @@ public final class CredentialSources {
   /** Throws if a source is missing or invalid. Nothing is changed. */
   public void requirePossible(ExistingObjects observed) {
     CertificateAuthority.Factory.load();
-    CaReplacementCheck.run(plan, observed, new CredentialStore(client, plan).read());
+    CaReplacementCheck.run(plan, observed, new CredentialStore(client, plan).in(observed).read());
     tokenKeys();
     new GivenPasswords(client, plan, namespace).read();
     for (ListenerPlan listener : plan.tlsListeners()) {

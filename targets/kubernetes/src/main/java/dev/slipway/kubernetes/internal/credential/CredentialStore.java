@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -38,6 +39,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +63,7 @@ public final class CredentialStore {
   private final CredentialSecrets names;
 
   private final Function<Credentials, Map<String, String>> metrics;
+  private final Supplier<Stream<Secret>> secrets;
 
   public CredentialStore(KubernetesClient client, SecurityPlan plan) {
     this(client, plan, credentials -> Map.of());
@@ -74,10 +78,37 @@ public final class CredentialStore {
       KubernetesClient client,
       SecurityPlan plan,
       Function<Credentials, Map<String, String>> metrics) {
+    this(
+        client,
+        plan,
+        metrics,
+        () ->
+            PodNames.namespaces(plan.cluster()).stream()
+                .flatMap(
+                    namespace ->
+                        PagedList.of(
+                            client
+                                .secrets()
+                                .inNamespace(namespace)
+                                .withLabels(Ownership.selector(plan.cluster().name())))
+                            .stream()));
+  }
+
+  private CredentialStore(
+      KubernetesClient client,
+      SecurityPlan plan,
+      Function<Credentials, Map<String, String>> metrics,
+      Supplier<Stream<Secret>> secrets) {
+    this.secrets = secrets;
     this.metrics = metrics;
     this.client = client;
     this.plan = plan;
     this.names = new CredentialSecrets(plan);
+  }
+
+  /** Returns a store for a comparison, which uses the Secrets that are listed already. */
+  public CredentialStore in(ExistingObjects observed) {
+    return new CredentialStore(client, plan, metrics, () -> observed.all(Secret.class));
   }
 
   /** Reads all credentials. Those of missing Secrets are left out. */
@@ -292,21 +323,17 @@ public final class CredentialStore {
   }
 
   private Map<String, Map<String, String>> list() {
-    Map<String, Map<String, String>> secrets = new HashMap<>();
-    for (String namespace : PodNames.namespaces(plan.cluster())) {
-      for (Secret secret :
-          PagedList.of(
-              client
-                  .secrets()
-                  .inNamespace(namespace)
-                  .withLabels(Ownership.selector(plan.cluster().name())))) {
-        String name = secret.getMetadata().getName();
-        if (namespace(name).equals(namespace)) {
-          secrets.put(name, texts(secret));
-        }
-      }
-    }
-    return secrets;
+    return secrets
+        .get()
+        .filter(
+            secret ->
+                namespace(secret.getMetadata().getName())
+                    .equals(secret.getMetadata().getNamespace()))
+        .collect(
+            Collectors.toMap(
+                secret -> secret.getMetadata().getName(),
+                CredentialStore::texts,
+                (one, same) -> one));
   }
 
   /** Returns the decoded data of a Secret; empty if it is missing. */

@@ -18,6 +18,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.review.StepRisks;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;

@@ -18,6 +18,8 @@ import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.Stage;
 import dev.slipway.kubernetes.internal.preflight.TerminatingObjects;
+import dev.slipway.kubernetes.internal.review.Review;
+import dev.slipway.kubernetes.internal.review.StepRisks;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -26,6 +28,7 @@ import dev.slipway.kubernetes.internal.session.UnfinishedMarker;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.internal.step.MeshTransition;
+import dev.slipway.kubernetes.internal.step.Preconditions;
 import dev.slipway.kubernetes.internal.step.Rollout;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.render.OwnerObject;
@@ -95,36 +98,11 @@ public final class ClusterDeployer {
     }
   }
 
-  /** Returns the changes that a deployment would make, with those that would be refused. */
-  public static Changes diff(ClusterSpec spec, TargetContext target) {
-    try (RequestExecutor requests = new RequestExecutor()) {
-      DeployContext context = DeployContext.of(spec, target, requests);
-      Preconditions preconditions = new Preconditions(context);
-      DesiredState stage = context.planner().next();
-      Difference difference =
-          preconditions.reportingMissingPermissions(
-              stage.rendered(), () -> context.reader().read(stage.rendered()));
-      return review(context, preconditions, stage, difference);
-    }
-  }
-
-  private static Changes review(
-      DeployContext context,
-      Preconditions preconditions,
-      DesiredState stage,
-      Difference difference) {
-    preconditions.requireKnown(difference);
-    if (!TerminatingObjects.areAmong(difference)) {
-      preconditions.requirePossible(difference);
-    }
-    return new Review(context, stage, difference).changes(preconditions);
-  }
-
   /** Refuses a deployment whose changes are not the approved ones. */
   private void requireApproved(DesiredState stage, Difference difference) {
     approval.ifPresent(
         approved -> {
-          Changes now = review(context, preconditions, stage, difference);
+          Changes now = Review.of(context, preconditions, stage, difference);
           // The deployment may compare more than the approved diff has, but not less.
           if (!now.summary().approval().equals(approved)
               && !(now.summary().approval() + Review.PARTIAL).equals(approved)) {
@@ -275,6 +253,7 @@ public final class ClusterDeployer {
     ProgressTracker tracker = context.tracker();
     if (tracker.left().isZero()) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           "Cluster '"
               + context.planner().spec().name()
               + "': the deployment is not complete within "

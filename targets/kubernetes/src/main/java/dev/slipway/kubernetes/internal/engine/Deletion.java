@@ -93,10 +93,12 @@ public final class Deletion {
       return work.apply(requests);
     } catch (KubernetesClientException e) {
       if (Thread.currentThread().isInterrupted()) {
-        throw new NotReadyException(stopped(INTERRUPTED), List.of(), e);
+        throw new NotReadyException(FailureCode.INTERRUPTED, stopped(INTERRUPTED), List.of(), e);
       }
       throw new ApplyException(
-          "Cluster '" + plan.name() + "': the deletion was refused: " + e.getMessage(), e);
+          FailureCode.API_SERVER_ERROR,
+          "Cluster '" + plan.name() + "': the deletion was refused: " + e.getMessage(),
+          e);
     }
   }
 
@@ -248,7 +250,9 @@ public final class Deletion {
           };
       if (!watch.await(tracker.left(), gone)) {
         throw new NotReadyException(
-            stillThere("pods still exist: " + watch.pods().keySet()), List.of());
+            FailureCode.TIMED_OUT,
+            stillThere("pods still exist: " + watch.pods().keySet()),
+            List.of());
       }
       // The StatefulSet is deleted shortly after its pods. Until then, no other of its name can be
       // created.
@@ -257,10 +261,13 @@ public final class Deletion {
       tracker.report("delete", "all pods of " + workload.name() + " are gone");
     } catch (KubernetesClientTimeoutException e) {
       throw new NotReadyException(
-          stillThere("StatefulSet " + workload.name() + " still exists"), List.of(), e);
+          FailureCode.TIMED_OUT,
+          stillThere("StatefulSet " + workload.name() + " still exists"),
+          List.of(),
+          e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new NotReadyException(stopped(INTERRUPTED), List.of(), e);
+      throw new NotReadyException(FailureCode.INTERRUPTED, stopped(INTERRUPTED), List.of(), e);
     }
   }
 
@@ -276,11 +283,13 @@ public final class Deletion {
           tracker.left(),
           () -> watch.pods().values().stream().noneMatch(Ownership::isOfMonitoring))) {
         throw new NotReadyException(
-            stillThere("pods still exist: " + watch.pods().keySet()), List.of());
+            FailureCode.TIMED_OUT,
+            stillThere("pods still exist: " + watch.pods().keySet()),
+            List.of());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new NotReadyException(stopped(INTERRUPTED), List.of(), e);
+      throw new NotReadyException(FailureCode.INTERRUPTED, stopped(INTERRUPTED), List.of(), e);
     }
   }
 

@@ -51,8 +51,7 @@ public final class NodeAgent {
   private static final String PACKAGE = "dev.slipway.kubernetes.internal.agent.";
   static final String JSON_LAYOUT = PACKAGE + "JsonLogLayout";
   private static final String AGENT = PACKAGE + "CatchUpAgent";
-  private static final int MAJOR_VERSION = 7;
-  private static final byte JAVA_11 = 55;
+
   private static final String JAR = pack();
 
   private NodeAgent() {}
@@ -103,10 +102,7 @@ public final class NodeAgent {
         String path = name.replace('.', '/') + ".class";
         try (InputStream file =
             Objects.requireNonNull(NodeAgent.class.getResourceAsStream("/" + path), path)) {
-          byte[] code = file.readAllBytes();
-          // A JVM that can't load its agent doesn't start, and custom images may have Java 11.
-          code[MAJOR_VERSION] = JAVA_11;
-          add(jar, path, code);
+          add(jar, path, file.readAllBytes());
         }
       }
     } catch (IOException e) {

@@ -275,6 +275,7 @@ final class StoppedPods {
             : PodHealth.of(there).map(PodHealth::reason).orElse("it serves");
     NotReadyException failure =
         new NotReadyException(
+            FailureCode.NODES_NOT_READY,
             pod + " " + what,
             List.of(
                 new NodeFailure(

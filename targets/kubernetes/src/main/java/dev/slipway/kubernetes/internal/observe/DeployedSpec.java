@@ -73,7 +73,7 @@ public final class DeployedSpec {
                     owner, target.providers().json(), new ClusterSecrets(target.client())));
   }
 
-  static Optional<ConfigMap> owner(String cluster, Stream<ConfigMap> kept) {
+  public static Optional<ConfigMap> owner(String cluster, Stream<ConfigMap> kept) {
     return kept.filter(map -> map.getMetadata().getName().equals(OwnerObject.name(cluster)))
         .findFirst();
   }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.pods;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import io.fabric8.kubernetes.api.model.Event;
@@ -110,6 +111,7 @@ public final class PodWatch implements AutoCloseable {
   public static NotReadyException interrupted(String cluster, InterruptedException e) {
     Thread.currentThread().interrupt();
     return new NotReadyException(
+        FailureCode.INTERRUPTED,
         "Cluster '" + cluster + "': the wait was interrupted; applied changes remain",
         List.of(),
         e);

@@ -1,6 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
-import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
@@ -107,15 +107,13 @@ public record ForeignWorkloads(KubernetesClient client, Difference difference) {
                                                     .getLabels()
                                                     .get(Labels.INSTANCE),
                                                 reason)))));
-    if (!collisions.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.NOT_OWNED,
-          "Cluster '"
-              + plan().name()
-              + "' collides with a Helm release (expected: names and labels of its own); nothing was changed"
-              + ShortList.lines("\n  - ", collisions, 10)
-              + "\n  fix: take the release over with BitnamiRelease of dev.slipway:slipway-bitnami, or give the cluster another name or namespace");
-    }
+    Findings.requireNone(
+        FailureCode.NOT_OWNED,
+        "Cluster '"
+            + plan().name()
+            + "' collides with a Helm release (expected: names and labels of its own)",
+        collisions,
+        "take the release over with BitnamiRelease of dev.slipway:slipway-bitnami, or give the cluster another name or namespace");
   }
 
   private boolean isCreated(HasMetadata object) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -108,6 +109,7 @@ public final class TerminatingObjects {
                 Optional::isEmpty);
     if (left.isPresent()) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           "Cluster '"
               + cluster
               + "': "

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
-import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -55,14 +55,10 @@ public final class UnsupportedChanges {
                           check(
                               Ownership.named(wanted), wanted.getSpec(), there.getSpec(), refused);
                         }));
-    if (!refused.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.UNSUPPORTED_CHANGE,
-          "Cluster '"
-              + rendered.plan().name()
-              + "' can't be changed like this; nothing was changed\n  - "
-              + String.join("\n  - ", refused));
-    }
+    Findings.requireNone(
+        FailureCode.UNSUPPORTED_CHANGE,
+        "Cluster '" + rendered.plan().name() + "' can't be changed like this",
+        refused);
   }
 
   /**

@@ -41,12 +41,12 @@ public record AddedReplicas(
     if (moves.isEmpty()) {
       return;
     }
-    Set<String> noted = new TreeSet<>(throttle.notes().read(AnnotationKey.ADDED_REPLICAS));
+    Set<String> noted = new TreeSet<>(throttle.annotations().read(AnnotationKey.ADDED_REPLICAS));
     moves.forEach(partition -> noted.add(partition.topic()));
     plan.topics().stream()
         .filter(TopicPlan::replicasAsked)
         .forEach(topic -> noted.remove(topic.name()));
-    throttle.notes().write(AnnotationKey.ADDED_REPLICAS, noted);
+    throttle.annotations().write(AnnotationKey.ADDED_REPLICAS, noted);
     throttle.place(
         replicas,
         moves,
@@ -56,7 +56,8 @@ public record AddedReplicas(
 
   private List<PartitionReplicas> missing(ReplicaAdmin replicas, Set<String> withOwnMinimum) {
     Map<Integer, String> serving = replicas.racks();
-    return MissingReplicas.of(plan, !throttle.notes().read(AnnotationKey.FROM_ONE_BROKER).isEmpty())
+    return MissingReplicas.of(
+            plan, !throttle.annotations().read(AnnotationKey.FROM_ONE_BROKER).isEmpty())
         .among(
             new TemporaryReplicas(replicas, throttle, tracker).asBefore(replicas.partitions()),
             serving,
@@ -91,7 +92,7 @@ public record AddedReplicas(
     MissingReplicas.of(
             plan,
             (hasOneBroker && brokers.size() > 1)
-                || !throttle.notes().read(AnnotationKey.FROM_ONE_BROKER).isEmpty())
+                || !throttle.annotations().read(AnnotationKey.FROM_ONE_BROKER).isEmpty())
         .among(present, brokers, withOwnMinimum)
         .forEach(partition -> after.put(partition.topic(), partition.brokers().size()));
     List<Delta> deltas = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
@@ -67,6 +68,7 @@ public final class Rebalancing {
       tracker.report("rebalance", "partitions changed: " + moves.size());
     } catch (IllegalStateException | IllegalArgumentException e) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           "Cluster '"
               + access.plan().name()
               + "': partitions are not spread evenly yet: "

@@ -20,9 +20,9 @@ import java.util.function.IntConsumer;
  * the throttled topics are recorded first, and the next deployment removes the throttle.
  *
  * @param perSecond the limit for each broker; empty if there is none
- * @param notes the annotations that contain the throttled topics
+ * @param annotations the annotations that contain the throttled topics
  */
-public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnotations notes) {
+public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnotations annotations) {
   /** Returns the throttle that is configured for the target. */
   public static ReplicationThrottle of(TargetContext target, ClusterPlan plan) {
     return new ReplicationThrottle(
@@ -56,7 +56,7 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
    * afterwards. Moves of an interrupted deployment get the same limit.
    */
   public void keep(ReplicaAdmin replicas, Collection<String> topics, Runnable sending) {
-    Set<String> throttled = new TreeSet<>(notes.read(AnnotationKey.THROTTLED));
+    Set<String> throttled = new TreeSet<>(annotations.read(AnnotationKey.THROTTLED));
     if (perSecond.isEmpty()) {
       lift(replicas, throttled);
       sending.run();
@@ -64,7 +64,7 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
     }
     throttled.addAll(topics);
     if (!throttled.isEmpty()) {
-      notes.write(AnnotationKey.THROTTLED, throttled);
+      annotations.write(AnnotationKey.THROTTLED, throttled);
       replicas.throttle(throttled, perSecond.get().bytes());
     }
     sending.run();
@@ -72,18 +72,18 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
   }
 
   public boolean isRecorded() {
-    return !notes.read(AnnotationKey.THROTTLED).isEmpty();
+    return !annotations.read(AnnotationKey.THROTTLED).isEmpty();
   }
 
   /** Removes the throttle that an interrupted deployment has left. */
   public void lift(ReplicaAdmin replicas) {
-    lift(replicas, notes.read(AnnotationKey.THROTTLED));
+    lift(replicas, annotations.read(AnnotationKey.THROTTLED));
   }
 
   private void lift(ReplicaAdmin replicas, Set<String> throttled) {
     if (!throttled.isEmpty()) {
       replicas.unthrottle(throttled);
-      notes.write(AnnotationKey.THROTTLED, Set.of());
+      annotations.write(AnnotationKey.THROTTLED, Set.of());
     }
   }
 }

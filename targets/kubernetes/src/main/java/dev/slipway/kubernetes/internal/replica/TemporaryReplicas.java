@@ -44,9 +44,9 @@ public record TemporaryReplicas(
     if (alone.isEmpty()) {
       return;
     }
-    Set<String> noted = new TreeSet<>(throttle.notes().read(AnnotationKey.SECOND_COPIES));
+    Set<String> noted = new TreeSet<>(throttle.annotations().read(AnnotationKey.SECOND_COPIES));
     alone.stream().map(TemporaryReplicas::word).forEach(noted::add);
-    throttle.notes().write(AnnotationKey.SECOND_COPIES, noted);
+    throttle.annotations().write(AnnotationKey.SECOND_COPIES, noted);
     Map<String, Integer> two =
         alone.stream()
             .map(PartitionReplicas::topic)
@@ -68,7 +68,7 @@ public record TemporaryReplicas(
 
   /** Removes the temporary replicas, except where the replicas were changed meanwhile. */
   public void takeBack() {
-    Set<String> noted = throttle.notes().read(AnnotationKey.SECOND_COPIES);
+    Set<String> noted = throttle.annotations().read(AnnotationKey.SECOND_COPIES);
     if (noted.isEmpty()) {
       return;
     }
@@ -79,12 +79,12 @@ public record TemporaryReplicas(
             .toList(),
         tracker,
         left -> tracker.report("restart", "temporary replicas to remove: " + left));
-    throttle.notes().write(AnnotationKey.SECOND_COPIES, Set.of());
+    throttle.annotations().write(AnnotationKey.SECOND_COPIES, Set.of());
   }
 
   /** Returns the partitions without temporary replicas. */
   public List<PartitionReplicas> asBefore(List<PartitionReplicas> partitions) {
-    Set<String> noted = throttle.notes().read(AnnotationKey.SECOND_COPIES);
+    Set<String> noted = throttle.annotations().read(AnnotationKey.SECOND_COPIES);
     return partitions.stream().map(partition -> alone(partition, noted).orElse(partition)).toList();
   }
 

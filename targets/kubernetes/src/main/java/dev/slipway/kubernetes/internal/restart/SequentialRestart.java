@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.restart;
 
 import dev.slipway.core.plan.NodePlan;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.time.Duration;
@@ -73,6 +74,7 @@ final class SequentialRestart {
 
   private NotReadyException stuck(NodePlan next, String reason) {
     return new NotReadyException(
+        FailureCode.TIMED_OUT,
         "Cluster '"
             + cluster
             + "': the restart stopped before "

@@ -10,6 +10,7 @@ import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.apply.DeltaTexts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,6 +13,7 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,7 +81,7 @@ public final class PlannedChanges {
     return next.spec().security().isEmpty()
         ? List.of()
         : Delta.ofAcls(
-            deployed.filter(PlannedChanges::isSecured).map(PlannedChanges::acls).orElse(Set.of()),
+            deployed.filter(SecurityUpdater::isSecured).map(PlannedChanges::acls).orElse(Set.of()),
             acls(next));
   }
 
@@ -88,7 +89,7 @@ public final class PlannedChanges {
   public static List<Delta> users(Optional<ClusterPlan> deployed, ClusterPlan next) {
     List<Delta> deltas = new ArrayList<>(acls(deployed, next));
     Set<String> known =
-        deployed.filter(PlannedChanges::isSecured).stream()
+        deployed.filter(SecurityUpdater::isSecured).stream()
             .flatMap(plan -> users(plan).stream())
             .map(UserPlan::principal)
             .collect(Collectors.toSet());
@@ -108,11 +109,6 @@ public final class PlannedChanges {
     return SecurityPlan.of(plan)
         .map(SecurityPlan::allUsers)
         .orElseGet(() -> UserPlan.of(plan.spec(), plan.listeners()));
-  }
-
-  /** Checks whether a plan is secured, and no stage between plaintext and TLS. */
-  public static boolean isSecured(ClusterPlan plan) {
-    return plan.spec().security().filter(security -> security.migrationStage() == 0).isPresent();
   }
 
   private static Set<AclPlan> acls(ClusterPlan plan) {

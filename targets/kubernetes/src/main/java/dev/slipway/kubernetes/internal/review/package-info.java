@@ -1,6 +1,6 @@
 /**
- * Describes what a change of the specification means: changed options, permissions and risks.
- * Nothing here sends a request.
+ * The preview of a deployment: its steps, changed options, permissions and risks. Start at {@link
+ * dev.slipway.kubernetes.internal.review.Review}.
  */
 @API(
     status = API.Status.INTERNAL,

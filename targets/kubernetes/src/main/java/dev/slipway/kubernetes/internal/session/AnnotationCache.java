@@ -3,12 +3,14 @@ package dev.slipway.kubernetes.internal.session;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state ConfigMap as it was last read or written, for {@link DeploymentAnnotations}. It is kept
- * only while the Lease is held, since nobody else changes the annotations then.
+ * only for one comparison, or while the Lease is held, since nobody else changes the annotations
+ * then.
  */
 public final class AnnotationCache {
   private volatile boolean isOn;
@@ -20,6 +22,17 @@ public final class AnnotationCache {
     isOn = true;
     try {
       action.run();
+    } finally {
+      isOn = false;
+    }
+  }
+
+  /** Runs a comparison with the ConfigMap that it has read already. */
+  public boolean with(Optional<ConfigMap> observed, BooleanSupplier comparison) {
+    state = observed.orElse(null);
+    isOn = true;
+    try {
+      return comparison.getAsBoolean();
     } finally {
       isOn = false;
     }

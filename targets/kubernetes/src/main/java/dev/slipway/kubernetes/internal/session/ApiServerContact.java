@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,8 @@ public final class ApiServerContact {
   /** The statuses with which a proxy reports that it can't reach the server. */
   private static final Set<Integer> OF_PROXY = Set.of(502, 504);
 
+  private static final Pattern VERSION = Pattern.compile("\"gitVersion\":\\s*\"([^\"]+)\"");
+
   private ApiServerContact() {}
 
   /**
@@ -42,14 +46,17 @@ public final class ApiServerContact {
     require(client, LIMIT);
   }
 
-  /** Waits for a response, and repeats a failed request only within the limit of the operation. */
-  static void require(KubernetesClient client, Timeout ofOperation) {
+  /**
+   * Waits for a response, and repeats a failed request only within the limit of the operation.
+   * Returns the version in the response, if it has one.
+   */
+  static Optional<String> require(KubernetesClient client, Timeout ofOperation) {
     Deadline deadline = LIMIT.start();
     boolean isShorter = ofOperation.duration().compareTo(LIMIT.duration()) < 0;
-    require(client, deadline, isShorter ? ofOperation.start() : deadline);
+    return require(client, deadline, isShorter ? ofOperation.start() : deadline);
   }
 
-  static void require(KubernetesClient client, Deadline deadline, Deadline retries) {
+  static Optional<String> require(KubernetesClient client, Deadline deadline, Deadline retries) {
     // The retries of the client would hide the cause for 20 s. The copy shares its connections.
     HttpClient http =
         client
@@ -62,10 +69,17 @@ public final class ApiServerContact {
             .build();
     String address = client.getMasterUrl().toString();
     try {
-      retries.retryRequest(() -> request(http, address, deadline), cause -> !isUntrusted(cause));
+      return VERSION
+          .matcher(
+              retries.retryRequest(
+                  () -> request(http, address, deadline), cause -> !isUntrusted(cause)))
+          .results()
+          .map(found -> found.group(1))
+          .findFirst();
     } catch (ExecutionException e) {
       if (Thread.currentThread().isInterrupted()) {
-        throw new NotReadyException("the wait for the API server was interrupted", List.of(), e);
+        throw new NotReadyException(
+            FailureCode.INTERRUPTED, "the wait for the API server was interrupted", List.of(), e);
       }
       throw failure(address, PrintableText.of(ApiServerError.rootCause(e).toString()), e);
     } catch (TimeoutException e) {
@@ -76,18 +90,19 @@ public final class ApiServerContact {
     }
   }
 
-  private static int request(HttpClient http, String address, Deadline deadline)
+  private static String request(HttpClient http, String address, Deadline deadline)
       throws ExecutionException, TimeoutException {
     CompletableFuture<HttpResponse<String>> response =
         http.sendAsync(
             http.newHttpRequestBuilder().uri(URLUtils.join(address, "version")).build(),
             String.class);
     try {
-      int status = deadline.await(response).code();
+      HttpResponse<String> received = deadline.await(response);
+      int status = received.code();
       if (OF_PROXY.contains(status)) {
         throw new ExecutionException(new IOException("a proxy returns the status " + status));
       }
-      return status;
+      return String.valueOf(received.body());
     } finally {
       response.cancel(true);
     }

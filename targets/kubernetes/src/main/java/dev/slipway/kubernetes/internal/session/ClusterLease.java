@@ -1,5 +1,16 @@
 package dev.slipway.kubernetes.internal.session;
 
+import static dev.slipway.kubernetes.internal.session.LeaseFields.COMPLETED;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.PURPOSE;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.RENEWAL;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.SEPARATOR;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.STEPS;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.annotation;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.holder;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.isRecent;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.now;
+import static dev.slipway.kubernetes.internal.session.LeaseFields.split;
+
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
@@ -13,9 +24,7 @@ import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +55,6 @@ public final class ClusterLease implements AutoCloseable {
   static final Duration LENGTH = Duration.ofSeconds(15);
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterLease.class);
-  private static final Duration RENEWAL = Duration.ofSeconds(5);
-  private static final String PURPOSE = "slipway.dev/purpose";
-  private static final String STEPS = "slipway.dev/steps";
-  private static final String COMPLETED = "slipway.dev/completed-steps";
-  private static final String SEPARATOR = "; ";
 
   private final KubernetesClient client;
   private final String cluster;
@@ -66,6 +70,7 @@ public final class ClusterLease implements AutoCloseable {
           + ", "
           + UUID.randomUUID().toString().substring(0, 8);
   private String steps = "";
+  private boolean wasAbandoned;
   private Stopwatch sinceRenewal = Stopwatch.start();
   private final Set<String> completed = new LinkedHashSet<>();
   private volatile @Nullable Lease held;
@@ -92,10 +97,6 @@ public final class ClusterLease implements AutoCloseable {
     this.purpose = purpose;
   }
 
-  private static ZonedDateTime now() {
-    return ZonedDateTime.now(ZoneOffset.UTC);
-  }
-
   private Resource<Lease> resource() {
     return client.leases().inNamespace(namespace).withName(cluster + "-slipway");
   }
@@ -109,7 +110,9 @@ public final class ClusterLease implements AutoCloseable {
    */
   public boolean awaitOthers(ProgressTracker tracker) {
     boolean waited = false;
-    Optional<Lease> other = other(resource().get());
+    Lease there = resource().get();
+    Optional<Lease> other = other(there);
+    wasAbandoned = there != null && other.isEmpty();
     while (other.isPresent()) {
       if (isOpposed(other.get())) {
         throw opposed(other.get());
@@ -184,17 +187,6 @@ public final class ClusterLease implements AutoCloseable {
         && (renewals.isRenewed(other) || isRecent(other));
   }
 
-  /**
-   * Checks whether the Lease was renewed recently. This is reliable only if the clocks of both
-   * computers agree.
-   */
-  private static boolean isRecent(Lease lease) {
-    ZonedDateTime renewed = lease.getSpec().getRenewTime();
-    return renewed != null
-        && renewed.isAfter(now().minus(LENGTH))
-        && renewed.isBefore(now().plus(RENEWAL));
-  }
-
   private ApplyException opposed(Lease other) {
     return new ApplyException(
         FailureCode.CONCURRENT_CHANGE,
@@ -213,10 +205,9 @@ public final class ClusterLease implements AutoCloseable {
             + " s");
   }
 
-  /** Checks whether the Lease exists but has expired, because its holder was killed. */
+  /** Checks whether {@link #awaitOthers} has found an expired Lease, whose holder was killed. */
   public boolean isAbandoned() {
-    Lease there = resource().get();
-    return there != null && other(there).isEmpty();
+    return wasAbandoned;
   }
 
   /** Waits until no other process holds the Lease, and takes it. */
@@ -353,7 +344,7 @@ public final class ClusterLease implements AutoCloseable {
       held = there;
     } else {
       held = null;
-      lost = other(there).map(ClusterLease::holder).orElse("a client that deleted it");
+      lost = other(there).map(LeaseFields::holder).orElse("a client that deleted it");
     }
   }
 
@@ -371,10 +362,6 @@ public final class ClusterLease implements AutoCloseable {
   public HolderSteps stepsOfHolder() {
     Lease lease = other(resource().get()).orElse(null);
     return new HolderSteps(split(annotation(lease, COMPLETED)), split(annotation(lease, STEPS)));
-  }
-
-  private static List<String> split(String steps) {
-    return steps.isEmpty() ? List.of() : List.of(steps.split(SEPARATOR, -1));
   }
 
   /** The titles of the steps of a running change. */
@@ -446,20 +433,6 @@ public final class ClusterLease implements AutoCloseable {
             || renewals.untilExpiry(lease).isZero()
         ? Optional.empty()
         : Optional.of(lease);
-  }
-
-  private static String annotation(@Nullable Lease lease, String key) {
-    return lease == null || lease.getMetadata().getAnnotations() == null
-        ? ""
-        : lease.getMetadata().getAnnotations().getOrDefault(key, "");
-  }
-
-  private static String holder(Lease lease) {
-    ZonedDateTime since = lease.getSpec().getAcquireTime();
-    return lease.getSpec().getHolderIdentity()
-        + (since == null
-            ? ""
-            : ", since " + DateTimeFormatter.ISO_INSTANT.format(since.withNano(0).toInstant()));
   }
 
   /**

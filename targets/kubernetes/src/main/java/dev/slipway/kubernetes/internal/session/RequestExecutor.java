@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -75,7 +76,11 @@ public final class RequestExecutor implements AutoCloseable {
     } catch (InterruptedException e) {
       begun.cancel(true);
       Thread.currentThread().interrupt();
-      throw new NotReadyException("the wait was interrupted; applied changes remain", List.of(), e);
+      throw new NotReadyException(
+          FailureCode.INTERRUPTED,
+          "the wait was interrupted; applied changes remain",
+          List.of(),
+          e);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.slipway.core.probe.Verifier;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,7 @@ public final class TargetContext {
   private final LeaseRenewals renewals = new LeaseRenewals();
   private final AnnotationCache annotationCache = new AnnotationCache();
   private volatile boolean responded;
+  private volatile Optional<String> reportedVersion = Optional.empty();
   private final WarningLog warnings =
       new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
   private @Nullable ServerVersion version;
@@ -47,7 +49,7 @@ public final class TargetContext {
    */
   public KubernetesClient client() {
     if (!responded) {
-      ApiServerContact.require(options.client(), options.limit());
+      reportedVersion = ApiServerContact.require(options.client(), options.limit());
       responded = true;
     }
     return options.client();
@@ -62,7 +64,10 @@ public final class TargetContext {
   public synchronized ServerVersion version() {
     ServerVersion known = version;
     if (known == null) {
-      known = ServerVersion.of(client().getKubernetesVersion().getGitVersion());
+      KubernetesClient client = client();
+      known =
+          ServerVersion.of(
+              reportedVersion.orElseGet(() -> client.getKubernetesVersion().getGitVersion()));
       version = known;
     }
     return known;

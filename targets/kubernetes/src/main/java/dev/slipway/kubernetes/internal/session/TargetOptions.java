@@ -55,7 +55,7 @@ public record TargetOptions(
   }
 
   /** Returns a copy that overwrites fields of other field managers. */
-  public TargetOptions forcing() {
+  public TargetOptions withForcedConflicts() {
     return new TargetOptions(client, limit, patches, true, progress, platform, transition, nodes);
   }
 
@@ -65,12 +65,12 @@ public record TargetOptions(
   }
 
   /** Returns a copy with other settings for the Kubernetes cluster. */
-  public TargetOptions on(PlatformOptions other) {
+  public TargetOptions with(PlatformOptions other) {
     return new TargetOptions(client, limit, patches, force, progress, other, transition, nodes);
   }
 
   /** Returns a copy with other settings for changes of a running cluster. */
-  public TargetOptions by(RolloutOptions other) {
+  public TargetOptions with(RolloutOptions other) {
     return new TargetOptions(client, limit, patches, force, progress, platform, other, nodes);
   }
 

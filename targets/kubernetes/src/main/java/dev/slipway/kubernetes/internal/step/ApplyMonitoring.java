@@ -15,12 +15,13 @@ final class ApplyMonitoring implements DeploymentStep {
 
   @Override
   public boolean hasWork(ClusterInspection cluster) {
-    return !new MonitoringAwaiter(
-            cluster.plan().companions(),
-            cluster.difference().rendered().manifests(),
-            cluster.pods(),
-            cluster.context().tracker())
-        .isServing();
+    return !cluster.plan().companions().isEmpty()
+        && !new MonitoringAwaiter(
+                cluster.plan().companions(),
+                cluster.difference().rendered().manifests(),
+                cluster.pods(),
+                cluster.context().tracker())
+            .isServing();
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class BrokerConfigurator {
     this.access = access;
     this.plan = access.plan();
     this.throttle = throttle;
-    this.notes = throttle.notes();
+    this.notes = throttle.annotations();
     this.tracker = tracker;
   }
 
@@ -95,7 +95,8 @@ public final class BrokerConfigurator {
             }
           });
     } catch (IllegalStateException e) {
-      throw new NotReadyException("Cluster '" + plan.name() + "': " + e.getMessage(), List.of(), e);
+      throw new NotReadyException(
+          FailureCode.TIMED_OUT, "Cluster '" + plan.name() + "': " + e.getMessage(), List.of(), e);
     }
   }
 

@@ -158,7 +158,7 @@ public final class BrokerDecommission {
           dead.addAll(leaving);
           dead.removeAll(replicas.racks().keySet());
           throttle
-              .notes()
+              .annotations()
               .write(
                   AnnotationKey.LEAVING,
                   Stream.concat(gone().stream(), leaving.stream())
@@ -193,7 +193,8 @@ public final class BrokerDecommission {
   }
 
   private BrokerDrain drainOf(List<Integer> leaving) {
-    return new BrokerDrain(next, leaving, throttle.notes().read(AnnotationKey.ADDED_REPLICAS));
+    return new BrokerDrain(
+        next, leaving, throttle.annotations().read(AnnotationKey.ADDED_REPLICAS));
   }
 
   /**
@@ -212,7 +213,7 @@ public final class BrokerDecommission {
 
   /** Returns the ids of removed brokers that may still be registered. */
   private List<Integer> gone() {
-    return throttle.notes().read(AnnotationKey.LEAVING).stream()
+    return throttle.annotations().read(AnnotationKey.LEAVING).stream()
         .map(Integer::valueOf)
         .filter(scaling::isRemoved)
         .sorted()
@@ -234,7 +235,9 @@ public final class BrokerDecommission {
                       .allMatch(broker -> hasEnded(broker, watch.pods().get(scaling.pod(broker)))));
       if (!gone) {
         throw new NotReadyException(
-            context() + "pods of brokers " + leaving + " still exist", List.of());
+            FailureCode.TIMED_OUT,
+            context() + "pods of brokers " + leaving + " still exist",
+            List.of());
       }
     } catch (InterruptedException e) {
       throw PodWatch.interrupted(there.name(), e);
@@ -276,7 +279,7 @@ public final class BrokerDecommission {
             leaving.forEach(replicas::forget);
             return true;
           });
-      throttle.notes().write(AnnotationKey.LEAVING, Set.of());
+      throttle.annotations().write(AnnotationKey.LEAVING, Set.of());
     } catch (IllegalStateException | IllegalArgumentException e) {
       tracker.report("drain", "brokers " + leaving + " are still registered: " + e.getMessage());
     }
@@ -294,6 +297,7 @@ public final class BrokerDecommission {
             work.accept(admin);
           } catch (IllegalStateException | IllegalArgumentException e) {
             throw new NotReadyException(
+                FailureCode.TIMED_OUT,
                 context()
                     + "brokers "
                     + scaling.leaving()

@@ -5,10 +5,10 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Optional;
 import java.util.Set;
@@ -53,17 +53,15 @@ final class ClusterInspection implements AutoCloseable {
    * Returns the words of an annotation of the state ConfigMap, as it was read with the difference.
    */
   Set<String> annotation(AnnotationKey key) {
-    return difference
-        .observed()
-        .all(ConfigMap.class)
-        .filter(map -> map.getMetadata().getName().equals(OwnerObject.name(plan().name())))
-        .findFirst()
-        .map(key::of)
-        .orElse(Set.of());
+    return owner().map(key::of).orElse(Set.of());
+  }
+
+  Optional<ConfigMap> owner() {
+    return DeployedSpec.owner(plan().name(), difference.observed().all(ConfigMap.class));
   }
 
   Optional<SecurityUpdater> security() {
-    return SecurityUpdater.of(context.target(), plan(), context.tracker());
+    return SecurityUpdater.comparing(context.target(), difference, context.tracker());
   }
 
   PodWatch pods() {

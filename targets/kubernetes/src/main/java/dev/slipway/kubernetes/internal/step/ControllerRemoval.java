@@ -5,6 +5,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -69,6 +70,7 @@ public record ControllerRemoval(ClusterPlan plan, List<String> pods) {
             BrokerConfigurator.members(admin, plan, tracker);
           } catch (IllegalStateException e) {
             throw new NotReadyException(
+                FailureCode.TIMED_OUT,
                 "Cluster '"
                     + plan.name()
                     + "': controllers can't join or leave yet: "

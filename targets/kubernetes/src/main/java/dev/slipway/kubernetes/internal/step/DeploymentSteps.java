@@ -7,16 +7,16 @@ import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The steps of a deployment, in order. */
 public final class DeploymentSteps {
-  /**
-   * All steps. Namespaces come before the Lease, which is in one of them; all other steps run while
-   * the Lease is held.
-   */
-  static final List<DeploymentStep> ALL =
+  /** The step before the Lease, which is in one of the namespaces. */
+  private static final DeploymentStep BEFORE_LEASE = new CreateNamespaces();
+
+  /** The steps that run while the Lease is held. */
+  private static final List<DeploymentStep> UNDER_LEASE =
       List.of(
-          new CreateNamespaces(),
           new UpdateRunningBrokers(),
           new PrepareMesh(),
           new DrainBrokers(),
@@ -41,6 +41,9 @@ public final class DeploymentSteps {
           new ApplyMeshPolicies(),
           new RemoveObsoleteObjects());
 
+  static final List<DeploymentStep> ALL =
+      Stream.concat(Stream.of(BEFORE_LEASE), UNDER_LEASE.stream()).toList();
+
   private DeploymentSteps() {}
 
   /** Returns the changes of all steps. */
@@ -54,13 +57,17 @@ public final class DeploymentSteps {
   public static boolean haveWork(
       DeployContext context, KubernetesAccess access, Difference difference) {
     try (ClusterInspection cluster = new ClusterInspection(context, access, difference)) {
-      return !changes(difference).isEmpty() || ALL.stream().anyMatch(step -> step.hasWork(cluster));
+      return !changes(difference).isEmpty()
+          || context
+              .target()
+              .annotationCache()
+              .with(cluster.owner(), () -> ALL.stream().anyMatch(step -> step.hasWork(cluster)));
     }
   }
 
   /** Carries out the first step, which comes before the Lease. */
   public static void createNamespaces(Rollout rollout) {
-    ALL.get(0).run(rollout);
+    BEFORE_LEASE.run(rollout);
   }
 
   /** Carries out all other steps, while the Lease is held. */
@@ -71,7 +78,7 @@ public final class DeploymentSteps {
         .annotationCache()
         .during(
             () -> {
-              for (DeploymentStep step : ALL.subList(1, ALL.size())) {
+              for (DeploymentStep step : UNDER_LEASE) {
                 rollout.begin(step);
                 step.run(rollout);
               }

@@ -127,6 +127,7 @@ public final class ListenerUpdater {
 
   private static NotReadyException notUpdated(KubernetesAccess access, IllegalStateException e) {
     return new NotReadyException(
+        FailureCode.TIMED_OUT,
         "Cluster '"
             + access.plan().name()
             + "': "

@@ -10,6 +10,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.listener.AddressVerifier;
@@ -126,6 +127,7 @@ public record PreRestartActions(
       }
     } catch (IllegalStateException | IllegalArgumentException e) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           "Cluster '"
               + access.plan().name()
               + "': partitions that need more replicas before a broker restarts can't be"

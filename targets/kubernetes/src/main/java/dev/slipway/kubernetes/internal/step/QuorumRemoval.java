@@ -4,6 +4,7 @@ import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -105,6 +106,7 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
                 List::isEmpty);
     if (!left.isEmpty()) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           "Cluster '"
               + stored.name()
               + "': "

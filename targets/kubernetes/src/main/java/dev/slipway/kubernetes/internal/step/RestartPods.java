@@ -9,13 +9,13 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.apply.DeltaTexts;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.FirstStarts;
 import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.image.DataValidation;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
-import dev.slipway.kubernetes.internal.review.DeltaTexts;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
@@ -92,7 +92,7 @@ final class RestartPods implements DeploymentStep {
         || cluster.annotation(AnnotationKey.SERVERS).size() > 1
         || !DataValidation.of(cluster.plan()).stream()
             .allMatch(nodes -> FirstStarts.areOver(nodes, cluster.difference().observed()))
-        || !PodNames.nodes(cluster.plan()).stream().allMatch(cluster.pods()::isReady);
+        || !PodNames.nodes(cluster.plan()).stream().allMatch(cluster.difference()::isReady);
   }
 
   @Override

@@ -20,8 +20,10 @@ import dev.slipway.core.security.StoredUsers;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.credential.AcceptedPasswords;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
+import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
@@ -39,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Compares and updates the credentials of a secured cluster, and the certificates and users of its
@@ -56,11 +59,16 @@ public final class SecurityUpdater {
   private final DeploymentAnnotations annotations;
   private final ProgressTracker tracker;
 
-  private SecurityUpdater(TargetContext target, SecurityPlan plan, ProgressTracker tracker) {
+  private SecurityUpdater(
+      TargetContext target,
+      SecurityPlan plan,
+      ProgressTracker tracker,
+      UnaryOperator<CredentialStore> source) {
     KubernetesClient client = target.client();
     this.plan = plan;
     this.store =
-        new CredentialStore(client, plan, credentials -> metrics(target, plan, credentials));
+        source.apply(
+            new CredentialStore(client, plan, credentials -> metrics(target, plan, credentials)));
     this.sources = new CredentialSources(client, plan);
     this.annotations = new DeploymentAnnotations(target, plan.cluster());
     this.tracker = tracker;
@@ -69,7 +77,29 @@ public final class SecurityUpdater {
   /** Returns the updater of a cluster; empty if it isn't secured. */
   public static Optional<SecurityUpdater> of(
       TargetContext target, ClusterPlan cluster, ProgressTracker tracker) {
-    return SecurityPlan.of(cluster).map(plan -> new SecurityUpdater(target, plan, tracker));
+    return SecurityPlan.of(cluster)
+        .map(plan -> new SecurityUpdater(target, plan, tracker, store -> store));
+  }
+
+  /** Returns an updater that only compares, with the Secrets that were read for a difference. */
+  public static Optional<SecurityUpdater> comparing(
+      TargetContext target, Difference difference, ProgressTracker tracker) {
+    return SecurityPlan.of(difference.rendered().plan())
+        .map(
+            plan ->
+                new SecurityUpdater(
+                    target, plan, tracker, store -> store.in(difference.observed())));
+  }
+
+  /** Checks whether a cluster is secured, and doesn't change between plaintext and TLS. */
+  public static boolean isSecured(ClusterPlan plan) {
+    return plan.spec().security().filter(security -> security.migrationStage() == 0).isPresent();
+  }
+
+  /** Checks whether it is recorded that Kafka has accepted all passwords. */
+  boolean hasRecordedPasswords(KubernetesAccess access) {
+    AcceptedPasswords users = users(store.read(), access);
+    return users.recorded().containsAll(users.digests());
   }
 
   private static Map<String, String> metrics(
@@ -155,7 +185,9 @@ public final class SecurityUpdater {
               plan.cluster().name(), plan.cluster().brokers().size(), admin, tracker);
           reload(former, access, admin);
           new CertificateReloader(plan, access, admin).deleteStoredPaths();
-          admin.ensureUsers(users(store.read(), access), tracker.left());
+          AcceptedPasswords users = beginChange(access);
+          admin.ensureUsers(users, tracker.left());
+          annotations.write(AnnotationKey.PASSWORDS, users.digests());
           registerTemporaryListeners(access, admin);
           return true;
         });
@@ -170,7 +202,7 @@ public final class SecurityUpdater {
   void updatePermissions(KubernetesAccess access) {
     recordPrincipals();
     try (ClusterAdmin admin = access.admin()) {
-      admin.ensurePermissions(users(store.read(), access));
+      admin.ensurePermissions(beginChange(access));
       tracker.report("security", "the permissions are set through the brokers that run");
     } catch (IllegalStateException e) {
       tracker.report("security", "the permissions can't be set yet: " + e.getMessage());
@@ -236,6 +268,7 @@ public final class SecurityUpdater {
       return tracker.whenBrokersRespond("security", () -> work.apply(admin));
     } catch (IllegalStateException e) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           "Cluster '"
               + plan.cluster().name()
               + "': "
@@ -246,8 +279,19 @@ public final class SecurityUpdater {
     }
   }
 
-  private StoredUsers users(Credentials stored, KubernetesAccess access) {
-    return new StoredUsers(plan, stored, annotations.read(AnnotationKey.PRINCIPALS), access);
+  /** Returns the users, after removing the passwords that they no longer have from the record. */
+  private AcceptedPasswords beginChange(KubernetesAccess access) {
+    AcceptedPasswords users = users(store.read(), access);
+    Set<String> unchanged = new HashSet<>(users.recorded());
+    unchanged.retainAll(users.digests());
+    annotations.write(AnnotationKey.PASSWORDS, unchanged);
+    return users;
+  }
+
+  private AcceptedPasswords users(Credentials stored, KubernetesAccess access) {
+    return new AcceptedPasswords(
+        new StoredUsers(plan, stored, annotations.read(AnnotationKey.PRINCIPALS), access),
+        annotations.read(AnnotationKey.PASSWORDS));
   }
 
   /**

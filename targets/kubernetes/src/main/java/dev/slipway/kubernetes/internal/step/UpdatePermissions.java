@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.review.PlannedChanges;
 import java.util.List;
 
 /**
@@ -25,7 +24,7 @@ final class UpdatePermissions implements DeploymentStep {
 
   /** Makes the changes if the cluster is secured and serves. */
   static void update(Rollout rollout) {
-    if (rollout.serving().filter(PlannedChanges::isSecured).isPresent()) {
+    if (rollout.serving().filter(SecurityUpdater::isSecured).isPresent()) {
       rollout
           .security()
           .ifPresent(

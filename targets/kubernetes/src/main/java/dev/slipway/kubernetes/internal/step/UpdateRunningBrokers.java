@@ -43,7 +43,8 @@ final class UpdateRunningBrokers implements DeploymentStep {
     ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), deployed);
     try (KubernetesAccess access = new KubernetesAccess(context.target(), deployed);
         ClusterAdmin admin = access.admin()) {
-      EarlyChanges changes = new EarlyChanges(deployed, admin, throttle.notes(), context.tracker());
+      EarlyChanges changes =
+          new EarlyChanges(deployed, admin, throttle.annotations(), context.tracker());
       changes.applySettings(rollout.difference().settings().after());
       changes.applyTopics(rollout.plan());
       // The throttle of an interrupted deployment also slows down a broker that catches up.

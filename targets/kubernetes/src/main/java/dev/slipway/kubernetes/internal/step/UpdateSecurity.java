@@ -27,10 +27,13 @@ final class UpdateSecurity implements DeploymentStep {
             .security()
             .filter(
                 security ->
-                    !cluster.brokersMatch(
-                        admin ->
-                            security.certificateChanges(cluster.access(), admin).isEmpty()
-                                && security.userChanges(cluster.access(), admin, true).isEmpty()))
+                    !security.hasRecordedPasswords(cluster.access())
+                        || !cluster.brokersMatch(
+                            admin ->
+                                security.certificateChanges(cluster.access(), admin).isEmpty()
+                                    && security
+                                        .userChanges(cluster.access(), admin, true)
+                                        .isEmpty()))
             .isPresent();
   }
 

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.takeover;
 
-import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.internal.finding.Findings;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
@@ -60,13 +61,10 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
         takeover.rendered().manifests().objects().stream()
             .flatMap(object -> refusal(object).stream())
             .toList();
-    if (!refused.isEmpty()) {
-      throw new ApplyException(
-          "Cluster '"
-              + takeover.plan().name()
-              + "': objects can't be created; nothing was changed\n  - "
-              + String.join("\n  - ", refused));
-    }
+    Findings.requireNone(
+        FailureCode.API_SERVER_ERROR,
+        "Cluster '" + takeover.plan().name() + "': objects can't be created",
+        refused);
   }
 
   private Optional<String> refusal(HasMetadata object) {

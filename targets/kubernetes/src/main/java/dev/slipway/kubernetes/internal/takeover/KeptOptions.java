@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -138,13 +139,6 @@ final class KeptOptions {
   }
 
   private void add(String place, String value, String expectation, String fix) {
-    differences.add(
-        place
-            + ": "
-            + PrintableText.of(value)
-            + " (expected: "
-            + expectation
-            + ")\n      fix: "
-            + fix);
+    differences.add(Finding.of(place, PrintableText.of(value), expectation, fix).toString());
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.planning.Planner;
@@ -10,6 +11,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.RetryLoop;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -37,11 +39,11 @@ public final class Takeover {
   private Takeover(TargetOptions options, ForeignCluster foreign, Optional<TakeoverState> stored) {
     this.options =
         options
-            .forcing()
-            .on(options.platform().named(foreign.domain()))
-            .by(options.transition().takingOver());
+            .withForcedConflicts()
+            .with(options.platform().named(foreign.domain()))
+            .with(options.transition().takingOver());
     this.target =
-        TargetContext.of(this.options.by(this.options.transition().holdingBeforeFinalizing()));
+        TargetContext.of(this.options.with(this.options.transition().holdingBeforeFinalizing()));
     this.foreign = foreign;
     this.stored = stored;
   }
@@ -65,11 +67,12 @@ public final class Takeover {
         .ifPresent(
             name ->
                 refusals.add(
-                    "name: "
-                        + spec.name()
-                        + " (expected: "
-                        + name
-                        + ", with which the takeover has begun)\n      fix: keep the name, or call rollBack() first"));
+                    Finding.of(
+                            "name",
+                            spec.name(),
+                            name + ", with which the takeover has begun",
+                            "keep the name, or call rollBack() first")
+                        .toString()));
     return refusals;
   }
 
@@ -85,7 +88,7 @@ public final class Takeover {
                 .map(set -> target.client().resource(set).get())
                 .allMatch(set -> set == null || Ownership.isOf(spec.name(), set));
     return isAdopted
-        ? ClusterDeployer.diff(takeover.plan().spec(), target)
+        ? Review.diff(takeover.plan().spec(), target)
         : takeover.changes(target.providers().json());
   }
 
@@ -136,7 +139,8 @@ public final class Takeover {
         tracker,
         lease -> {
           state.write(target);
-          new WayBack(target, state, tracker, () -> lease.requireHeld(List.of(purpose))).run();
+          new TakeoverRollback(target, state, tracker, () -> lease.requireHeld(List.of(purpose)))
+              .run();
           state.delete(target);
         });
   }

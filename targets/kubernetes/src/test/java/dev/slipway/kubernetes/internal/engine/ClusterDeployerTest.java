@@ -12,6 +12,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.access.Until;
+import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -66,7 +67,7 @@ class ClusterDeployerTest {
             .kafka(kafka -> kafka.brokers(1).storage(StorageSpec.persistent("1Gi")))
             .build();
 
-    assertThatThrownBy(() -> ClusterDeployer.diff(withVolumes, context()))
+    assertThatThrownBy(() -> Review.diff(withVolumes, context()))
         .isInstanceOf(ApplyException.class)
         .hasMessageContaining("StatefulSet ephemeral/ephemeral-broker: storage")
         .hasMessageContaining("nothing was changed");
@@ -90,7 +91,7 @@ class ClusterDeployerTest {
              "spec": {"publishNotReadyAddresses": false}}
             """);
 
-    assertThat(ClusterDeployer.diff(spec("contested"), context()).changes())
+    assertThat(Review.diff(spec("contested"), context()).changes())
         .filteredOn(change -> change.action() == Action.REFUSE)
         .singleElement()
         .satisfies(
@@ -153,7 +154,7 @@ class ClusterDeployerTest {
     List<String> ofDiff =
         LoggedWarnings.during(
             () ->
-                assertThat(ClusterDeployer.diff(spec, context()).warnings())
+                assertThat(Review.diff(spec, context()).warnings())
                     .extracting(Problem::place)
                     .containsExactly("kafka.settings[num.io.thread]"));
     List<String> ofDeployment =

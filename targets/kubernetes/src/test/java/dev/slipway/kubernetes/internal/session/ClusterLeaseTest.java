@@ -115,6 +115,7 @@ class ClusterLeaseTest {
         assertThat(one.take(shortTracker())).isTrue();
         assertThat(other.take(shortTracker())).isFalse();
       }
+      other.awaitOthers(shortTracker());
       assertThat(other.isAbandoned()).isFalse();
       assertThat(other.take(shortTracker())).isTrue();
     }

@@ -2,6 +2,8 @@ package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.finding.Findings;
+import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.StorageSpec;
@@ -32,15 +34,14 @@ import java.util.stream.Stream;
 
 /** Refuses changes that the operator would ignore or get stuck in, and objects of others. */
 final class ChangeChecks {
-  private static final int MOST_LINES = 20;
 
-  private final Difference difference;
+  private final ResourceDifference difference;
   private final Observed observed;
   private final String cluster;
-  private final List<String> reasons = new ArrayList<>();
+  private final List<Finding> reasons = new ArrayList<>();
   private FailureCode code = FailureCode.UNSUPPORTED_CHANGE;
 
-  ChangeChecks(Difference difference) {
+  ChangeChecks(ResourceDifference difference) {
     this.difference = difference;
     this.observed = difference.observed();
     this.cluster = difference.plan().name();
@@ -62,24 +63,12 @@ final class ChangeChecks {
     keptVolumes();
     observed.kafka().ifPresent(this::downgrade);
     difference.plan().workloads().forEach(workload -> expansion(workload, client.client()));
-    if (!reasons.isEmpty()) {
-      throw new ApplyException(
-          code,
-          observed.names().context()
-              + "can't be deployed; nothing was changed"
-              + reasons.stream()
-                  .limit(MOST_LINES)
-                  .map(reason -> "\n  - " + reason)
-                  .collect(Collectors.joining())
-              + (reasons.size() > MOST_LINES
-                  ? "\n  and " + (reasons.size() - MOST_LINES) + " more"
-                  : ""));
-    }
+    Findings.requireNone(code, observed.names().context() + "can't be deployed", reasons);
   }
 
   private void refuse(FailureCode kind, String what, String expectation, String fix) {
     code = reasons.isEmpty() ? kind : code;
-    reasons.add(what + " (expected: " + expectation + ")\n      fix: " + fix);
+    reasons.add(Finding.of(what, "", expectation, fix));
   }
 
   private void otherTarget(ResourceClient client) {

@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.pods.Informers;
 import dev.slipway.strimzi.internal.resource.Kind;
@@ -121,6 +122,7 @@ final class ClusterWatch implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NotReadyException(
+          FailureCode.INTERRUPTED,
           client.names().context() + "the wait was interrupted; the operator continues",
           List.of(),
           e);

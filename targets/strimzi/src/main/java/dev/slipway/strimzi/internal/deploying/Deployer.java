@@ -69,7 +69,7 @@ public final class Deployer implements AutoCloseable {
   }
 
   /** Plans the cluster, compares it with the existing resources, and refuses what can't work. */
-  private Difference difference() {
+  private ResourceDifference difference() {
 
     Observed observed = Observed.read(client);
     Optional<String> id =
@@ -77,8 +77,8 @@ public final class Deployer implements AutoCloseable {
             .clusterId()
             .or(() -> observed.isNew() ? Optional.of(ClusterId.random()) : Optional.empty());
     ClusterPlan plan = StrimziPlanner.plan(spec, client.api(), observed.kafkaVersion(), id);
-    Difference difference =
-        new Difference(
+    ResourceDifference difference =
+        new ResourceDifference(
             plan,
             new ResourceRenderer(spec, plan, client.api()).render(target.providers()),
             observed);
@@ -87,7 +87,7 @@ public final class Deployer implements AutoCloseable {
   }
 
   public Changes diff() {
-    Difference difference = difference();
+    ResourceDifference difference = difference();
     new RunningKafka(target, client.api(), difference, tracker).prepare(false);
     Changes changes = difference.changes(namespaces.isMissing());
     return new Changes(
@@ -98,7 +98,7 @@ public final class Deployer implements AutoCloseable {
         difference.plan().warnings());
   }
 
-  private Summary summary(ClusterSpec deployed, Difference difference) {
+  private Summary summary(ClusterSpec deployed, ResourceDifference difference) {
     ClusterPlan before =
         StrimziPlanner.plan(
             deployed,
@@ -130,14 +130,14 @@ public final class Deployer implements AutoCloseable {
     namespaces.awaitDeletion(tracker);
     String json = target.providers().json().write(spec);
     boolean isOwnNamespace = namespaces.create();
-    try (ClusterLease lease = target.lease(offline, Difference.hash(json))) {
+    try (ClusterLease lease = target.lease(offline, ResourceDifference.hash(json))) {
       ResourceClient.request(
           "take the Lease",
           () -> {
             lease.takeInTurn(tracker);
             return lease;
           });
-      Difference difference;
+      ResourceDifference difference;
       Resource state =
           new ResourceRenderer(spec, offline, client.api())
               .resource(Kind.SECRET, names.state(), "data", StoredSpec.data(json));
@@ -167,7 +167,7 @@ public final class Deployer implements AutoCloseable {
     }
   }
 
-  private void dryRun(Difference difference, Resource state) {
+  private void dryRun(ResourceDifference difference, Resource state) {
     client.apply(state, true, true);
     forEach(
         Stream.of(Kind.values()).flatMap(kind -> difference.changed(kind).stream()).toList(),
@@ -187,7 +187,7 @@ public final class Deployer implements AutoCloseable {
    * Applies the changed resources of a kind, and returns all of that kind as the API server has
    * them.
    */
-  private List<Resource> apply(Difference difference, Kind kind) {
+  private List<Resource> apply(ResourceDifference difference, Kind kind) {
     Map<String, Resource> all = new LinkedHashMap<>();
     difference
         .rendered(kind)
@@ -203,7 +203,7 @@ public final class Deployer implements AutoCloseable {
    * Marks a resource that the operator has refused, so that it tries again although nothing else
    * has changed.
    */
-  private static Resource forRetry(Resource resource, Difference difference) {
+  private static Resource forRetry(Resource resource, ResourceDifference difference) {
     return difference
         .existing(resource)
         .filter(Completion::isRefused)
@@ -213,11 +213,11 @@ public final class Deployer implements AutoCloseable {
   }
 
   /** Creates a new cluster as a paused resource, for which an operator only writes a status. */
-  private void requireOperator(Difference difference) {
+  private void requireOperator(ResourceDifference difference) {
     if (difference.observed().kafka().filter(kafka -> kafka.json().has("status")).isPresent()) {
       return;
     }
-    Resource kafka = apply(Difference.paused(difference.kafka(List.of())));
+    Resource kafka = apply(ResourceDifference.paused(difference.kafka(List.of())));
     Duration limit = Collections.min(List.of(FIRST_STATUS, tracker.limit()));
     try (ClusterWatch watch = ClusterWatch.open(client, Kind.KAFKA)) {
       if (watch.await(
@@ -239,7 +239,7 @@ public final class Deployer implements AutoCloseable {
             + ResourceClient.INSTALL);
   }
 
-  private void change(Difference difference, RunningKafka running, ClusterLease lease) {
+  private void change(ResourceDifference difference, RunningKafka running, ClusterLease lease) {
     List<Resource> removedUsers = difference.obsolete(Kind.USER);
     if (!removedUsers.isEmpty()) {
       tracker.report("users", "deleting " + ShortList.of(removedUsers, 20));
@@ -282,10 +282,10 @@ public final class Deployer implements AutoCloseable {
    * operator is paused in between, or it would restart pods for half of the change, and give a new
    * cluster a random id.
    */
-  private List<Resource> applyCluster(Difference difference) {
+  private List<Resource> applyCluster(ResourceDifference difference) {
     Observed observed = difference.observed();
     if (observed.isNew() || difference.changesKafkaAndPools()) {
-      apply(Difference.paused(difference.kafka(observed.of(Kind.POOL))));
+      apply(ResourceDifference.paused(difference.kafka(observed.of(Kind.POOL))));
     }
     List<Resource> pools = apply(difference, Kind.POOL);
     if (observed.kafka().flatMap(kafka -> kafka.text("/status/clusterId")).isEmpty()) {

@@ -70,14 +70,16 @@ final class OperatorWait {
           Deadline.exact(
               applied.stream().anyMatch(Completion::isRefused) ? PATIENCE : Duration.ZERO);
       if (!watch.await(tracker.left(), () -> isDone(watch, applied, retry))) {
+        List<NodeFailure> failures = diagnosis.ofAll(plan, watch.pods());
         throw new NotReadyException(
+            failures.isEmpty() ? FailureCode.TIMED_OUT : FailureCode.NODES_NOT_READY,
             client.names().context()
                 + "the operator hasn't finished within "
                 + tracker.limit().toSeconds()
                 + " s: "
                 + last.reason()
                 + "\n  fix: check that the operator runs, and deploy again to wait longer",
-            diagnosis.ofAll(plan, watch.pods()));
+            failures);
       }
     }
   }
@@ -116,6 +118,7 @@ final class OperatorWait {
             .values().stream().filter(this::hasFailed).limit(MOST_PODS).map(diagnosis::of).toList();
     if (!failures.isEmpty()) {
       throw new NotReadyException(
+          FailureCode.NODES_NOT_READY,
           client.names().context()
               + "pods can't start. Correct the cause and deploy again; the operator begins with a correction"
               + " when its present attempt has timed out, after five minutes by default",

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * work.
  */
 record RunningKafka(
-    TargetContext target, ApiVersion api, Difference difference, ProgressTracker tracker) {
+    TargetContext target, ApiVersion api, ResourceDifference difference, ProgressTracker tracker) {
   private String context() {
     return difference.observed().names().context();
   }
@@ -98,6 +98,7 @@ record RunningKafka(
       }
     } catch (IllegalStateException | IllegalArgumentException e) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           context()
               + "brokers "
               + difference.leavingBrokers()

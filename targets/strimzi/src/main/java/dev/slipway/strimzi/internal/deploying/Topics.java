@@ -2,6 +2,7 @@ package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
@@ -44,6 +45,7 @@ final class Topics {
                   .toList();
       if (!watch.await(limit, () -> managed.get().isEmpty())) {
         throw new NotReadyException(
+            FailureCode.TIMED_OUT,
             client.names().context()
                 + "the topic operator still manages "
                 + ShortList.of(managed.get(), 5)

@@ -142,7 +142,7 @@ public final class StrimziPlanner {
     checks.run();
     generic.ifPresent(checks::loadBalancerPorts);
     spec.security()
-        .map(security -> new SecurityChecks(Names.of(spec), security, refusals))
+        .map(security -> new UnsupportedSecurity(Names.of(spec), security, refusals))
         .ifPresent(
             security -> {
               security.run();

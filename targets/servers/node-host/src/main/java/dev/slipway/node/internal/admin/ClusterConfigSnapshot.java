@@ -1,18 +1,15 @@
 package dev.slipway.node.internal.admin;
 
-import static dev.slipway.node.internal.admin.ClusterReset.got;
-
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
@@ -32,39 +29,50 @@ final class ClusterConfigSnapshot {
    *
    * @param topics the topics whose settings are included
    */
-  static Map<String, String> of(Admin admin, Collection<String> topics) throws Exception {
-    Map<String, String> traits = new TreeMap<>(settings(admin, topics));
+  static Map<String, String> of(KafkaRequests kafka, Collection<String> topics) {
+    Map<String, String> traits = new TreeMap<>(settings(kafka, topics));
     traits.put(
         "quotas",
-        sorted(got(admin.describeClientQuotas(ClientQuotaFilter.all()).entities()).entrySet()));
-    traits.put("users", sorted(got(admin.describeUserScramCredentials().all()).values()));
+        sorted(
+            kafka
+                .await(kafka.admin().describeClientQuotas(ClientQuotaFilter.all()).entities())
+                .entrySet()));
+    traits.put(
+        "users", sorted(kafka.await(kafka.admin().describeUserScramCredentials().all()).values()));
     traits.put(
         "ACLs",
         unlessRefused(
-            SecurityDisabledException.class, admin.describeAcls(AclBindingFilter.ANY).values()));
+            SecurityDisabledException.class,
+            kafka.response(kafka.admin().describeAcls(AclBindingFilter.ANY).values())));
     // Metrics subscriptions (KIP-714) exist in KRaft clusters only.
     traits.put(
         "metrics subscriptions",
-        unlessRefused(UnsupportedVersionException.class, admin.listClientMetricsResources().all()));
+        unlessRefused(
+            UnsupportedVersionException.class,
+            kafka.response(kafka.admin().listClientMetricsResources().all())));
     traits.put(
         "features",
-        sorted(got(admin.describeFeatures().featureMetadata()).finalizedFeatures().entrySet()));
+        sorted(
+            kafka
+                .await(kafka.admin().describeFeatures().featureMetadata())
+                .finalizedFeatures()
+                .entrySet()));
     return traits;
   }
 
   /** Returns the dynamic settings of brokers and topics. */
-  private static Map<String, String> settings(Admin admin, Collection<String> topics)
-      throws Exception {
+  private static Map<String, String> settings(KafkaRequests kafka, Collection<String> topics) {
     List<ConfigResource> requested = new ArrayList<>();
     requested.add(new ConfigResource(ConfigResource.Type.BROKER, ""));
-    got(admin.describeCluster().nodes())
+    kafka
+        .await(kafka.admin().describeCluster().nodes())
         .forEach(
             broker ->
                 requested.add(new ConfigResource(ConfigResource.Type.BROKER, broker.idString())));
     topics.forEach(topic -> requested.add(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
     Map<String, String> settings = new TreeMap<>();
     for (Map.Entry<ConfigResource, Config> entry :
-        got(admin.describeConfigs(requested).all()).entrySet()) {
+        kafka.await(kafka.admin().describeConfigs(requested).all()).entrySet()) {
       String value =
           sorted(
               entry.getValue().entries().stream()
@@ -82,16 +90,8 @@ final class ClusterConfigSnapshot {
   }
 
   private static String unlessRefused(
-      Class<? extends ApiException> refusal, KafkaFuture<? extends Collection<?>> requested)
-      throws Exception {
-    try {
-      return sorted(got(requested));
-    } catch (ExecutionException e) {
-      if (refusal.isInstance(e.getCause())) {
-        return "none";
-      }
-      throw e;
-    }
+      Class<? extends ApiException> refusal, Response<? extends Collection<?>> response) {
+    return response.unless(refusal).map(ClusterConfigSnapshot::sorted).orElse("none");
   }
 
   private static String sorted(Collection<?> parts) {

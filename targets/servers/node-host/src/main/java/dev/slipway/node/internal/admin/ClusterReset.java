@@ -4,13 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
-import dev.slipway.node.internal.line.Reason;
+import dev.slipway.node.internal.line.FailureText;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,13 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
@@ -32,14 +32,12 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Restores the original state of a cluster: removes topics, groups and open transactions of its
@@ -69,7 +67,7 @@ public final class ClusterReset implements AutoCloseable {
    * The client of the cluster. It stays connected for the lifetime of this JVM, since new users
    * wait for its results.
    */
-  private final Admin admin;
+  private final KafkaRequests kafka;
 
   private final Map<String, String> before;
 
@@ -81,19 +79,18 @@ public final class ClusterReset implements AutoCloseable {
   }
 
   private ClusterReset(
-      String bootstrap, Path topicsFile, Optional<ForeignZnodes> zookeeper, Brokers brokers)
-      throws Exception {
+      String bootstrap,
+      Path topicsFile,
+      Optional<ForeignZnodes> zookeeper,
+      Brokers brokers,
+      KafkaRequests kafka,
+      Map<String, String> before) {
     this.bootstrap = bootstrap;
     this.topicsFile = topicsFile;
     this.zookeeper = zookeeper;
     this.brokers = brokers;
-    this.admin = AdminCommands.admin(bootstrap, Deadline.adaptive(LIMIT).mostLeft());
-    try {
-      this.before = traits();
-    } catch (Exception e) {
-      admin.close();
-      throw e;
-    }
+    this.kafka = kafka;
+    this.before = before;
   }
 
   /**
@@ -104,11 +101,18 @@ public final class ClusterReset implements AutoCloseable {
    */
   public static ClusterReset of(
       String bootstrap, Path topicsFile, String zookeeper, Brokers brokers) throws Exception {
-    return new ClusterReset(
-        bootstrap,
-        topicsFile,
-        zookeeper.isEmpty() ? Optional.empty() : Optional.of(new ForeignZnodes(zookeeper)),
-        brokers);
+    Optional<ForeignZnodes> znodes =
+        zookeeper.isEmpty() ? Optional.empty() : Optional.of(new ForeignZnodes(zookeeper));
+    KafkaRequests kafka =
+        AdminCommands.connect(bootstrap, Deadline.adaptive(LIMIT).mostLeft())
+            .eachWithin(Timeout.adaptive(LIMIT));
+    try {
+      return new ClusterReset(
+          bootstrap, topicsFile, znodes, brokers, kafka, traits(kafka, topicsFile, znodes));
+    } catch (Exception e) {
+      kafka.close();
+      throw e;
+    }
   }
 
   /**
@@ -118,7 +122,7 @@ public final class ClusterReset implements AutoCloseable {
   public boolean isDone() {
     try {
       Map<String, NewTopic> own = own();
-      return GroupLister.list(admin).isEmpty()
+      return GroupLister.list(kafka).isEmpty()
           && foreign(own.keySet()).isEmpty()
           && unused(own).size() == own.size();
     } catch (Exception e) {
@@ -132,9 +136,9 @@ public final class ClusterReset implements AutoCloseable {
       endTransactions();
       removeGroups();
       removeTopics();
-      return changed(traits());
+      return changed(traits(kafka, topicsFile, zookeeper));
     } catch (Exception e) {
-      return Optional.of(Reason.of(e));
+      return Optional.of(FailureText.of(e));
     }
   }
 
@@ -144,17 +148,17 @@ public final class ClusterReset implements AutoCloseable {
    */
   private void endTransactions() throws Exception {
     List<String> open =
-        got(admin.listTransactions().all()).stream()
+        kafka.await(kafka.admin().listTransactions().all()).stream()
             .filter(transaction -> transaction.state() == TransactionState.ONGOING)
             .map(TransactionListing::transactionalId)
             .toList();
     if (!open.isEmpty()) {
-      got(admin.fenceProducers(open).all());
+      kafka.await(kafka.admin().fenceProducers(open).all());
     }
   }
 
   private void removeGroups() throws Exception {
-    Map<String, String> groups = GroupLister.list(admin);
+    Map<String, String> groups = GroupLister.list(kafka);
     if (groups.isEmpty()) {
       return;
     }
@@ -173,49 +177,46 @@ public final class ClusterReset implements AutoCloseable {
     return new IllegalStateException("share groups were used, which can't be removed completely");
   }
 
-  private boolean isRemoved(String group, String type) throws Exception {
-    try {
-      got(admin.deleteConsumerGroups(List.of(group)).all());
+  private boolean isRemoved(String group, String type) {
+    Response<Void> deletion =
+        kafka.response(kafka.admin().deleteConsumerGroups(List.of(group)).all());
+    if (!deletion.is(GroupNotEmptyException.class)) {
+      deletion.unless(GroupIdNotFoundException.class);
       return true;
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof GroupNotEmptyException) {
-        if (type.equals(GroupLister.STREAMS)) {
-          // Kafka can remove the members of other group types only.
-          throw new IllegalStateException(
-              "group " + group + " of Kafka Streams still has members that were killed", e);
-        }
-        removeMembers(group);
-        return false;
-      } else if (e.getCause() instanceof GroupIdNotFoundException) {
-        return true;
-      }
-      throw e;
     }
+    if (type.equals(GroupLister.STREAMS)) {
+      // Kafka can remove the members of other group types only.
+      throw new IllegalStateException(
+          "group " + group + " of Kafka Streams still has members that were killed");
+    }
+    removeMembers(group);
+    return false;
   }
 
   /**
    * Removes the members of a group. They were killed, and their session timeout is not over yet.
    */
-  private void removeMembers(String group) throws Exception {
+  private void removeMembers(String group) {
     try {
-      got(
-          admin
-              .removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions())
-              .all());
+      Response<Void> removal =
+          kafka.response(
+              kafka
+                  .admin()
+                  .removeMembersFromConsumerGroup(
+                      group, new RemoveMembersFromConsumerGroupOptions())
+                  .all());
+      if (removal.error().filter(ClusterReset::haveLeft).isEmpty()) {
+        removal.get();
+      }
     } catch (IllegalArgumentException noneIsLeft) {
       // The client throws this if the group has no members.
-    } catch (ExecutionException e) {
-      if (!haveLeft(e)) {
-        throw e;
-      }
     }
   }
 
   /** Checks whether members could not be removed because some or all of them had left before. */
-  static boolean haveLeft(ExecutionException refusal) {
-    Throwable cause = refusal.getCause();
-    return cause instanceof IllegalArgumentException
-        || (cause != null && cause.getCause() instanceof UnknownMemberIdException);
+  static boolean haveLeft(Throwable error) {
+    return error instanceof IllegalArgumentException
+        || error.getCause() instanceof UnknownMemberIdException;
   }
 
   /**
@@ -228,7 +229,7 @@ public final class ClusterReset implements AutoCloseable {
     }
     List<ConfigResource> requested =
         groups.stream().map(group -> new ConfigResource(OF_GROUPS, group)).toList();
-    for (Config settings : got(admin.describeConfigs(requested).all()).values()) {
+    for (Config settings : kafka.await(kafka.admin().describeConfigs(requested).all()).values()) {
       for (ConfigEntry setting : settings.entries()) {
         if (setting.source().name().startsWith("DYNAMIC_")) {
           throw new IllegalStateException("a group has the setting " + setting.name());
@@ -250,9 +251,7 @@ public final class ClusterReset implements AutoCloseable {
     }
     if (!unwanted.isEmpty()) {
       Map<String, Uuid> ids = ids();
-      for (KafkaFuture<Void> deletion : admin.deleteTopics(unwanted).topicNameValues().values()) {
-        unlessGone(deletion);
-      }
+      new TopicWriter(kafka).delete(unwanted);
       awaitGone(unwanted, ids);
     }
     if (unused.size() < own.size()) {
@@ -260,20 +259,6 @@ public final class ClusterReset implements AutoCloseable {
       await(
           "all brokers have the metadata of " + own.keySet(),
           () -> own.keySet().stream().allMatch(brokers::allBrokersHave));
-    }
-  }
-
-  /**
-   * Waits for a deletion, and ignores that the topic does not exist. The metadata of the broker may
-   * not include an earlier deletion yet.
-   */
-  private static void unlessGone(KafkaFuture<Void> deletion) throws Exception {
-    try {
-      got(deletion);
-    } catch (ExecutionException e) {
-      if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-        throw e;
-      }
     }
   }
 
@@ -285,41 +270,36 @@ public final class ClusterReset implements AutoCloseable {
 
   /** Returns all topics except the given ones and the internal topics of Kafka. */
   private List<String> foreign(Set<String> known) throws Exception {
-    return listed().stream()
-        .filter(name -> !OF_KAFKA.contains(name) && !known.contains(name))
-        .toList();
-  }
-
-  private Set<String> listed() throws Exception {
-    return new HashSet<>(ids().keySet());
+    return new TopicReader(kafka)
+        .names().stream()
+            .filter(name -> !OF_KAFKA.contains(name) && !known.contains(name))
+            .toList();
   }
 
   private Map<String, Uuid> ids() throws Exception {
-    return got(admin.listTopics(new ListTopicsOptions().listInternal(true)).listings()).stream()
-        .collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
+    return new TopicReader(kafka)
+        .list().values().stream()
+            .collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
   }
 
   /**
    * Returns the original topics that have their original partitions and replicas, and no records.
    */
   private Set<String> unused(Map<String, NewTopic> own) throws Exception {
-    Set<String> there = listed();
+    Set<String> there = new TopicReader(kafka).names();
     there.retainAll(own.keySet());
     Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
-    for (TopicDescription topic : got(admin.describeTopics(there).allTopicNames()).values()) {
+    for (TopicDescription topic : new TopicReader(kafka).describe(there)) {
       if (!isAsMade(topic, requireNonNull(own.get(topic.name())))) {
         there.remove(topic.name());
       } else {
-        topic
-            .partitions()
-            .forEach(
-                partition ->
-                    ends.put(
-                        new TopicPartition(topic.name(), partition.partition()),
-                        OffsetSpec.latest()));
+        TopicReader.partitions(List.of(topic))
+            .keySet()
+            .forEach(partition -> ends.put(partition, OffsetSpec.latest()));
       }
     }
-    got(admin.listOffsets(ends).all())
+    kafka
+        .await(kafka.admin().listOffsets(ends).all())
         .forEach(
             (partition, end) -> {
               if (end.offset() > 0) {
@@ -365,8 +345,12 @@ public final class ClusterReset implements AutoCloseable {
     }
   }
 
-  private Map<String, String> traits() throws Exception {
-    Map<String, String> traits = new TreeMap<>(ClusterConfigSnapshot.of(admin, own().keySet()));
+  private static Map<String, String> traits(
+      KafkaRequests kafka, Path topicsFile, Optional<ForeignZnodes> zookeeper) throws Exception {
+    Map<String, String> traits =
+        new TreeMap<>(
+            ClusterConfigSnapshot.of(
+                kafka, AdminCommands.topics(topicsFile).stream().map(NewTopic::name).toList()));
     if (zookeeper.isPresent()) {
       traits.put("znodes", String.join(", ", zookeeper.get().foreign()));
     }
@@ -384,10 +368,6 @@ public final class ClusterReset implements AutoCloseable {
 
   @Override
   public void close() {
-    admin.close();
-  }
-
-  static <T> T got(KafkaFuture<T> future) throws ExecutionException, TimeoutException {
-    return Deadline.adaptive(LIMIT).await(future);
+    kafka.close();
   }
 }

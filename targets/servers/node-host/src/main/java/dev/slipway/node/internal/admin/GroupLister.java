@@ -1,7 +1,6 @@
 package dev.slipway.node.internal.admin;
 
-import static dev.slipway.node.internal.admin.ClusterReset.got;
-
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Map;
@@ -25,19 +24,19 @@ final class GroupLister {
   private GroupLister() {}
 
   /** Returns the ids of all groups with their types, as {@link GroupType} prints them. */
-  static Map<String, String> list(Admin admin) throws Exception {
+  static Map<String, String> list(KafkaRequests kafka) throws Exception {
     Method all;
     try {
       all = Admin.class.getMethod("listGroups");
     } catch (NoSuchMethodException before4) {
       all = Admin.class.getMethod("listConsumerGroups");
     }
-    return groups(all.getReturnType().getMethod("all").invoke(all.invoke(admin)));
+    return groups(kafka, all.getReturnType().getMethod("all").invoke(all.invoke(kafka.admin())));
   }
 
-  private static Map<String, String> groups(Object future) throws Exception {
+  private static Map<String, String> groups(KafkaRequests kafka, Object future) throws Exception {
     Map<String, String> groups = new TreeMap<>();
-    for (Object group : (Collection<?>) got((KafkaFuture<?>) future)) {
+    for (Object group : (Collection<?>) kafka.await((KafkaFuture<?>) future)) {
       Class<?> listing = group.getClass();
       Optional<?> type = (Optional<?>) listing.getMethod("type").invoke(group);
       groups.put(

@@ -4,6 +4,7 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,11 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 
 /**
  * Adapts the metadata in a kept data folder to the next specification. It sends the requests by the
@@ -27,7 +26,7 @@ import org.apache.kafka.clients.admin.Admin;
 public final class KeptCluster implements AutoCloseable {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
-  private final Admin client;
+  private final KafkaRequests client;
   private final KafkaAdmin admin;
   private final Duration timeout;
   private final Deadline deadline;
@@ -36,15 +35,15 @@ public final class KeptCluster implements AutoCloseable {
    * Connects to the cluster of the given bootstrap servers. Each call must end within the timeout.
    */
   public KeptCluster(String bootstrap, Duration timeout) {
-    this.client = AdminCommands.admin(bootstrap, timeout);
-    this.admin = new KafkaAdmin(client);
+    this.client = AdminCommands.connect(bootstrap, timeout);
+    this.admin = new KafkaAdmin(KafkaRequests.of(client.admin()));
     this.timeout = timeout;
     this.deadline = Deadline.exact(timeout);
   }
 
   /** Returns the names of all topics when the leaders of their partitions respond. */
-  public String[] awaitLeaders() throws ExecutionException, TimeoutException {
-    return new PartitionAwaiter(client, deadline).awaitLeaders();
+  public String[] awaitLeaders() {
+    return new PartitionAwaiter(client).awaitLeaders();
   }
 
   /**
@@ -52,8 +51,8 @@ public final class KeptCluster implements AutoCloseable {
    * number, the ids of the brokers, separated by commas, and whether the topic has a minimum of
    * replicas in sync of its own.
    */
-  public String[] listReplicas() throws ExecutionException, TimeoutException {
-    new PartitionAwaiter(client, deadline).topics();
+  public String[] listReplicas() {
+    new PartitionAwaiter(client).partitions();
     Set<String> withOwnMinimum = admin.replicas().withOwnMinimum();
     return admin.replicas().partitions().stream()
         .flatMap(

@@ -40,7 +40,7 @@ public record Request(List<String> fields, EventWriter responses) {
 
   /** Responds that the request has failed. */
   public void failed(Throwable failure) {
-    responses.error(number(), Reason.of(failure));
+    responses.error(number(), FailureText.of(failure));
   }
 
   /** Returns an argument that has ids of brokers, separated by commas. */

@@ -2,7 +2,6 @@ package dev.slipway.node.internal.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -19,14 +18,11 @@ class ClusterResetTest {
 
   @Test
   void treatsGroupWithoutMembersAsEmpty() {
-    assertThat(
-            ClusterReset.haveLeft(
-                new ExecutionException(new IllegalArgumentException("no members to remove"))))
+    assertThat(ClusterReset.haveLeft(new IllegalArgumentException("no members to remove")))
         .isTrue();
   }
 
-  private static ExecutionException refused(Exception reason) {
-    return new ExecutionException(
-        new KafkaException("Encounter exception when trying to remove a member", reason));
+  private static KafkaException refused(Exception reason) {
+    return new KafkaException("Encounter exception when trying to remove a member", reason);
   }
 }

@@ -1,4 +1,4 @@
-package dev.slipway.kubernetes.internal.engine;
+package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.NodeRole;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the risks that follow from the steps of a deployment and from the existing objects. */
-record StepRisks(Difference difference, List<Step> steps, List<Stage> stages) {
+public record StepRisks(Difference difference, List<Step> steps, List<Stage> stages) {
   private static final int MOST_NAMES = 10;
 
   List<Risk> all() {
@@ -87,7 +87,7 @@ record StepRisks(Difference difference, List<Step> steps, List<Stage> stages) {
   }
 
   /** Returns the patches of earlier deployments that this one lacks. */
-  static List<Risk> ofPatches(Difference difference) {
+  public static List<Risk> ofPatches(Difference difference) {
     return difference.objects().keySet().stream()
         .flatMap(
             wanted ->

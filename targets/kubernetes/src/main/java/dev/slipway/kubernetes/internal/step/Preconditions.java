@@ -1,8 +1,8 @@
-package dev.slipway.kubernetes.internal.engine;
+package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.plan.SecurityPlan;
-import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -31,7 +31,6 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.step.DeployContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -45,14 +44,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Checks everything that must hold before the first change. Each error message contains a fix. */
-final class Preconditions {
+public final class Preconditions {
   private final DeploymentPlanner planner;
   private final TargetContext target;
   private final RequestExecutor requests;
   private final Applier applier;
   private final ProgressTracker tracker;
 
-  Preconditions(DeployContext context) {
+  public Preconditions(DeployContext context) {
     this.planner = context.planner();
     this.target = context.target();
     this.requests = context.requests();
@@ -64,28 +63,25 @@ final class Preconditions {
    * Checks that the API server accepts the NodePorts of the specification, unless their range is
    * configured.
    */
-  void requirePorts(RenderedPlan rendered) {
+  public void requirePorts(RenderedPlan rendered) {
     if (ListenerNeeds.of(planner.spec()).namedNodePorts().isEmpty()
         || target.options().platform().nodePorts().isPresent()) {
       return;
     }
     Map<HasMetadata, String> outside = applier.portsOutOfRange(rendered.objects());
-    if (!outside.isEmpty()) {
-      throw new ApplyException(
-          "Cluster '"
-              + planner.spec().name()
-              + "': the API server would refuse objects; nothing was changed\n  - "
-              + outside.entrySet().stream()
-                  .map(port -> Ownership.named(port.getKey()) + ": " + port.getValue())
-                  .collect(Collectors.joining("\n  - ")));
-    }
+    Findings.requireNone(
+        FailureCode.API_SERVER_ERROR,
+        "Cluster '" + planner.spec().name() + "': the API server would refuse objects",
+        outside.entrySet().stream()
+            .map(port -> Ownership.named(port.getKey()) + ": " + port.getValue())
+            .toList());
   }
 
   /**
    * Sends requests without checking permissions first. If they fail because of a missing
    * permission, the error lists all missing permissions.
    */
-  <T> T reportingMissingPermissions(RenderedPlan rendered, Supplier<T> request) {
+  public <T> T reportingMissingPermissions(RenderedPlan rendered, Supplier<T> request) {
     try {
       return request.get();
     } catch (KubernetesClientException e) {
@@ -107,7 +103,7 @@ final class Preconditions {
    * Checks that the specification that was deployed last can be read. The order of changes depends
    * on it, and whether they are possible.
    */
-  void requireKnown(Difference difference) {
+  public void requireKnown(Difference difference) {
     DeployedSpec.requireReadable(planner.spec().name(), difference.observed(), target.providers());
     if (!target.options().transition().takesOver()) {
       ForeignWorkloads foreign = new ForeignWorkloads(target.client(), difference);
@@ -121,7 +117,7 @@ final class Preconditions {
    * Refuses changes that are impossible in the current state. Objects that are being deleted may be
    * the reason, so callers wait for their end first.
    */
-  void requirePossible(Difference difference) {
+  public void requirePossible(Difference difference) {
     DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers())
         .ifPresent(deployed -> SuspendedStatefulSets.check(difference, deployed));
     UnsupportedChanges.check(difference, planner.spec());
@@ -149,7 +145,7 @@ final class Preconditions {
    * Returns the reasons why the API server would refuse changes, by object. Missing permissions are
    * left out.
    */
-  Map<HasMetadata, String> refusedChanges(Difference difference) {
+  public Map<HasMetadata, String> refusedChanges(Difference difference) {
     Map<HasMetadata, KubernetesClientException> refusals =
         applier.refused(withoutExpansion(difference));
     Map<HasMetadata, String> refused = new LinkedHashMap<>();
@@ -190,7 +186,7 @@ final class Preconditions {
   }
 
   /** Refuses a change that can't be carried out, or not completely. */
-  void require(Difference difference) {
+  public void require(Difference difference) {
     requireKnown(difference);
     // Later steps need these providers. Without them, the change could not be completed.
     target.admins();
@@ -227,7 +223,7 @@ final class Preconditions {
    * Refuses objects in namespaces that were just created if the API server would refuse them. A dry
    * run isn't possible before the namespace exists.
    */
-  void requireAccepted(Difference difference) {
+  public void requireAccepted(Difference difference) {
     applier.rehearseInCreatedNamespaces(withoutExpansion(difference));
   }
 
@@ -237,38 +233,26 @@ final class Preconditions {
             .filter(change -> change.getValue().action() == Action.REFUSE)
             .map(Map.Entry::getKey)
             .toList();
-    if (foreign.isEmpty()) {
-      return;
-    }
+
     String fix =
         foreign.stream().allMatch(Ownership::isAlias)
             ? "delete them when their clients are to use this cluster, or set another name"
             : "give the cluster another name or namespace; use existing namespaces by"
                 + " inExistingNamespaces(...)";
-    throw new ApplyException(
+    Findings.requireNone(
         FailureCode.NOT_OWNED,
-        "Cluster '"
-            + planner.spec().name()
-            + "': objects with its names belong to another owner; nothing was changed\n  - "
-            + foreign.stream()
-                .map(object -> difference.printed(object).toString())
-                .collect(Collectors.joining("\n  - "))
-            + "\n  fix: "
-            + fix);
+        "Cluster '" + planner.spec().name() + "': objects with its names belong to another owner",
+        foreign.stream().map(difference::printed).toList(),
+        fix);
   }
 
   /** Checks that the namespaces of clients exist, since Slipway doesn't create them. */
   private void requireClientNamespaces(Difference difference) {
     Map<HasMetadata, String> without = applier.withoutNamespace(difference.objects().keySet());
-    if (!without.isEmpty()) {
-      throw new ApplyException(
-          FailureCode.NOT_FOUND,
-          "Cluster '"
-              + planner.spec().name()
-              + "': the namespace for external names is missing; nothing was changed\n"
-              + "  - "
-              + without.values().stream().distinct().collect(Collectors.joining("\n  - "))
-              + "\n  fix: create it, or set another by externalNames(...)");
-    }
+    Findings.requireNone(
+        FailureCode.NOT_FOUND,
+        "Cluster '" + planner.spec().name() + "': the namespace for external names is missing",
+        without.values().stream().distinct().toList(),
+        "create it, or set another by externalNames(...)");
   }
 }

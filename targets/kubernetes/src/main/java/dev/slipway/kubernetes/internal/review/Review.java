@@ -1,6 +1,7 @@
-package dev.slipway.kubernetes.internal.engine;
+package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -19,16 +20,17 @@ import dev.slipway.kubernetes.internal.observe.DeployedPlan;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.Stage;
-import dev.slipway.kubernetes.internal.review.SpecChanges;
-import dev.slipway.kubernetes.internal.review.SpecRisks;
+import dev.slipway.kubernetes.internal.preflight.TerminatingObjects;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.BrokerConfigurator;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
+import dev.slipway.kubernetes.internal.step.Preconditions;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.render.SecretSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -49,9 +51,9 @@ import java.util.stream.Stream;
 /**
  * Describes a deployment before it begins: its steps, what they change in Kafka, and its summary.
  */
-final class Review {
+public final class Review {
   /** The end of an approval for which a part of the running Kafka couldn't be read. */
-  static final String PARTIAL = "-partial";
+  public static final String PARTIAL = "-partial";
 
   private static final int APPROVAL_LENGTH = 20;
 
@@ -225,5 +227,31 @@ final class Review {
         goal.quorum().find(QuorumPlan.Kraft.class).flatMap(QuorumPlan.Kraft::clusterId);
     return PatchRecord.values(object, target.providers().serialization()).stream()
         .map(value -> id.map(random -> value.replace(random, "")).orElse(value));
+  }
+
+  /** Returns the changes that a deployment would make, with those that would be refused. */
+  public static Changes diff(ClusterSpec spec, TargetContext target) {
+    try (RequestExecutor requests = new RequestExecutor()) {
+      DeployContext context = DeployContext.of(spec, target, requests);
+      Preconditions preconditions = new Preconditions(context);
+      DesiredState stage = context.planner().next();
+      Difference difference =
+          preconditions.reportingMissingPermissions(
+              stage.rendered(), () -> context.reader().read(stage.rendered()));
+      return of(context, preconditions, stage, difference);
+    }
+  }
+
+  /** Returns the changes of a difference that is read already. */
+  public static Changes of(
+      DeployContext context,
+      Preconditions preconditions,
+      DesiredState stage,
+      Difference difference) {
+    preconditions.requireKnown(difference);
+    if (!TerminatingObjects.areAmong(difference)) {
+      preconditions.requirePossible(difference);
+    }
+    return new Review(context, stage, difference).changes(preconditions);
   }
 }

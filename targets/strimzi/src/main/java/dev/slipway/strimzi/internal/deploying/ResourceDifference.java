@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rendered resources of a cluster, compared with the existing ones. */
-final class Difference {
+final class ResourceDifference {
 
   private static final String TEMPLATE =
       "/spec/kafka/template/bootstrapService/metadata/annotations";
@@ -39,7 +39,7 @@ final class Difference {
   private final List<Resource> rendered;
   private final Map<String, Resource> existing;
 
-  Difference(ClusterPlan plan, List<Resource> rendered, Observed observed) {
+  ResourceDifference(ClusterPlan plan, List<Resource> rendered, Observed observed) {
     this.plan = plan;
     this.observed = observed;
     this.existing = observed.byName();

@@ -3,6 +3,7 @@ package dev.slipway.strimzi.internal.deploying;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Deletes a cluster. After an interruption, a second deletion continues. */
-public record Deletion(TargetContext target, ClusterPlan plan, boolean withVolumes) {
+public record ResourceDeletion(TargetContext target, ClusterPlan plan, boolean withVolumes) {
   private static final String PURPOSE = "a deletion";
 
   public void run() {
@@ -112,6 +113,7 @@ public record Deletion(TargetContext target, ClusterPlan plan, boolean withVolum
             watch.pods().values().stream().noneMatch(which)
                 && client.pods().stream().noneMatch(which))) {
       throw new NotReadyException(
+          FailureCode.TIMED_OUT,
           client.names().context()
               + "the pods "
               + ShortList.of(watch.pods().keySet().stream().sorted().toList(), 10)

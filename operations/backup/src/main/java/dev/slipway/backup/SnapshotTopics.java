@@ -5,42 +5,37 @@ import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.BackupException;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.Response;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads the topics of a cluster while clients may create and delete them. */
-final class TopicReader {
+final class SnapshotTopics {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
   private static final int PATIENCE = (int) Duration.ofSeconds(30).toMillis();
   private static final ListOffsetsOptions COMMITTED =
@@ -64,7 +59,8 @@ final class TopicReader {
   private static final Set<String> KEEPING =
       Set.of("cleanup.policy", "delete.retention.ms", "retention.bytes", "retention.ms");
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
+  private final TopicReader reader;
   private final List<String> notes;
 
   /**
@@ -72,8 +68,9 @@ final class TopicReader {
    *
    * @param notes receives notes on what can't be read
    */
-  TopicReader(Admin admin, List<String> notes) {
-    this.admin = admin;
+  SnapshotTopics(KafkaRequests kafka, List<String> notes) {
+    this.kafka = kafka;
+    this.reader = new TopicReader(kafka);
     this.notes = notes;
   }
 
@@ -106,10 +103,7 @@ final class TopicReader {
     return Deadline.adaptive(STARTED)
         .poll(
             CHECK_INTERVAL,
-            () ->
-                AdminCalls.of(
-                    "topics can't be listed",
-                    admin.listTopics(new ListTopicsOptions().listInternal(true)).listings()),
+            () -> Response.of(reader::list).get("topics can't be listed").values(),
             listed -> !listed.isEmpty());
   }
 
@@ -135,18 +129,14 @@ final class TopicReader {
   /** Describes topics, and returns those that the broker does not have. */
   private Set<String> describe(Collection<String> topics, Map<String, TopicDescription> described) {
     Set<String> unknown = new TreeSet<>();
-    admin
-        .describeTopics(topics)
-        .topicNameValues()
+    reader
+        .responses(topics)
         .forEach(
-            (topic, answer) -> {
-              try {
-                described.put(topic, AdminCalls.of(answer));
-              } catch (ExecutionException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                  throw new BackupException(topic + " can't be described: " + e.getCause(), e);
-                }
+            (topic, response) -> {
+              if (response.is(UnknownTopicOrPartitionException.class)) {
                 unknown.add(topic);
+              } else {
+                described.put(topic, response.get(topic + " can't be described"));
               }
             });
     return unknown;
@@ -156,7 +146,13 @@ final class TopicReader {
   List<Topic> topics() {
     Map<String, TopicDescription> described = described();
     described.keySet().removeIf(name -> name.startsWith(TopicRestorer.RESTORE_MARKER));
-    Map<TopicPartition, PartitionReassignment> moves = moves();
+    Map<TopicPartition, List<Integer>> moves =
+        Response.of(reader::moves)
+            .orElse(
+                error -> {
+                  notes.add("the replication factor of partitions that move, if any: " + error);
+                  return Map.of();
+                });
     Map<String, Map<String, String>> settings = settings(described);
     Map<TopicPartition, Long> firsts = offsets(described, OffsetSpec.earliest(), COMMITTED);
     Map<TopicPartition, Long> all = offsets(described, OffsetSpec.latest(), UNCOMMITTED);
@@ -176,37 +172,15 @@ final class TopicReader {
                 new Topic(
                     topic.name(),
                     topic.topicId().toString(),
-                    replicationFactor(topic, moves),
+                    TopicReader.replicas(topic, moves).getMax(),
                     settings.getOrDefault(topic.name(), Map.of()),
-                    IntStream.range(0, topic.partitions().size())
-                        .mapToObj(number -> new TopicPartition(topic.name(), number))
+                    TopicReader.partitions(List.of(topic)).keySet().stream()
                         .map(
                             each ->
                                 new Range(
                                     firsts.getOrDefault(each, 0L), ends.getOrDefault(each, 0L)))
                         .toList()))
         .toList();
-  }
-
-  private Map<TopicPartition, PartitionReassignment> moves() {
-    try {
-      return AdminCalls.of(admin.listPartitionReassignments().reassignments());
-    } catch (ExecutionException e) {
-      notes.add("the replication factor of partitions that move, if any: " + e.getCause());
-      return Map.of();
-    }
-  }
-
-  /**
-   * Returns the number of replicas after a move, during which a partition has the old and the new
-   * ones.
-   */
-  private static int replicationFactor(
-      TopicDescription topic, Map<TopicPartition, PartitionReassignment> moves) {
-    PartitionReassignment move = moves.get(new TopicPartition(topic.name(), 0));
-    return move == null
-        ? topic.partitions().get(0).replicas().size()
-        : move.replicas().size() - move.removingReplicas().size();
   }
 
   /**
@@ -222,13 +196,7 @@ final class TopicReader {
    */
   private Map<TopicPartition, Long> offsets(
       Map<String, TopicDescription> topics, OffsetSpec which, ListOffsetsOptions of) {
-    List<TopicPartition> partitions =
-        topics.values().stream()
-            .flatMap(
-                topic ->
-                    topic.partitions().stream()
-                        .map(each -> new TopicPartition(topic.name(), each.partition())))
-            .toList();
+    Set<TopicPartition> partitions = TopicReader.partitions(topics.values()).keySet();
     Map<TopicPartition, Long> offsets = new TreeMap<>(PartitionNames.IN_ORDER);
     Map<TopicPartition, Throwable> silent = new TreeMap<>(PartitionNames.IN_ORDER);
     silent.putAll(
@@ -236,14 +204,21 @@ final class TopicReader {
             topics,
             partitions,
             TopicPartition::topic,
-            missing ->
-                admin.listOffsets(
-                        missing.stream()
-                            .collect(Collectors.toMap(partition -> partition, partition -> which)),
-                        of)
-                    ::partitionResult,
-            (TopicPartition partition, ListOffsetsResult.ListOffsetsResultInfo result) ->
-                offsets.put(partition, result.offset())));
+            (missing, errors) -> {
+              ListOffsetsResult result =
+                  kafka
+                      .admin()
+                      .listOffsets(
+                          missing.stream()
+                              .collect(
+                                  Collectors.toMap(partition -> partition, partition -> which)),
+                          of);
+              for (TopicPartition partition : missing) {
+                var response = kafka.response(result.partitionResult(partition));
+                response.value().ifPresent(found -> offsets.put(partition, found.offset()));
+                response.error().ifPresent(error -> errors.put(partition, error));
+              }
+            }));
     if (!silent.isEmpty()) {
       throw new BackupException(
           "offsets of partitions can't be read: "
@@ -261,24 +236,16 @@ final class TopicReader {
    *
    * @return the errors of the other topics
    */
-  private <K, V> Map<K, Throwable> request(
+  private <K> Map<K, Throwable> request(
       Map<String, TopicDescription> topics,
       Collection<K> keys,
       Function<K, String> topic,
-      Function<Collection<K>, Function<K, KafkaFuture<V>>> request,
-      BiConsumer<K, V> results) {
+      BiConsumer<List<K>, Map<K, Throwable>> request) {
     List<K> missing = new ArrayList<>(keys);
     Deadline.Attempt<Map<K, Throwable>, RuntimeException> attempt =
         () -> {
-          Function<K, KafkaFuture<V>> responses = request.apply(List.copyOf(missing));
           Map<K, Throwable> errors = new HashMap<>();
-          for (K key : missing) {
-            try {
-              results.accept(key, AdminCalls.of(responses.apply(key)));
-            } catch (ExecutionException e) {
-              errors.put(key, e.getCause());
-            }
-          }
+          request.accept(List.copyOf(missing), errors);
           if (!errors.isEmpty()) {
             Map<String, Uuid> ids =
                 listed().stream()
@@ -308,27 +275,25 @@ final class TopicReader {
 
   private Map<String, Map<String, String>> settings(Map<String, TopicDescription> topics) {
     Map<String, Map<String, String>> settings = new TreeMap<>();
-    Map<ConfigResource, Throwable> errors =
+    Predicate<ConfigEntry> isStored =
+        entry ->
+            TopicReader.isOwn(entry)
+                || (KEEPING.contains(entry.name())
+                    && entry.source() != ConfigSource.DEFAULT_CONFIG);
+    Map<String, Throwable> errors =
         request(
             topics,
-            topics.keySet().stream()
-                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
-                .toList(),
-            ConfigResource::name,
-            missing -> {
-              Map<ConfigResource, KafkaFuture<Config>> responses =
-                  admin.describeConfigs(missing).values();
-              return topic -> Objects.requireNonNull(responses.get(topic));
-            },
-            (ConfigResource topic, Config config) ->
-                settings.put(
-                    topic.name(),
-                    own(
-                        config,
-                        entry ->
-                            entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
-                                || (KEEPING.contains(entry.name())
-                                    && entry.source() != ConfigSource.DEFAULT_CONFIG))));
+            topics.keySet(),
+            topic -> topic,
+            (missing, failed) ->
+                reader.settings(
+                    missing,
+                    (topic, response) -> {
+                      response
+                          .value()
+                          .ifPresent(config -> settings.put(topic, own(config, isStored)));
+                      response.error().ifPresent(error -> failed.put(topic, error));
+                    }));
     if (!errors.isEmpty()) {
       throw new BackupException(
           "settings of topics can't be read: " + errors.values().iterator().next());

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the options of a secured cluster that Strimzi lacks. */
-public record SecurityChecks(Names names, SecuritySpec security, Refusals refusals) {
+public record UnsupportedSecurity(Names names, SecuritySpec security, Refusals refusals) {
   /** The limit of a common name in a certificate. */
   private static final int LONGEST_NAME = 63;
 

@@ -1,4 +1,4 @@
-package dev.slipway.verify;
+package dev.slipway.verify.internal.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,15 +10,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class KafkaClientsTest {
+class ClientLibraryTest {
   @Test
   void returnsCreatedClient() {
-    assertThat(KafkaClients.<String>making(() -> "made")).isEqualTo("made");
+    assertThat(ClientLibrary.<String>create(() -> "made")).isEqualTo("made");
   }
 
   @Test
   void refusesOldClientLibrary() {
-    assertThatThrownBy(() -> KafkaClients.requireRecent(String.class, "3.0.2"))
+    assertThatThrownBy(() -> ClientLibrary.requireRecent(String.class, () -> "3.0.2"))
         .isInstanceOf(OldLibraryException.class)
         .hasMessage(
             "org.apache.kafka:kafka-clients: 3.0.2 in an unknown location (expected: 3.1.0 or"
@@ -30,6 +30,6 @@ class KafkaClientsTest {
   void documentsMinimumVersion(String guide) {
     assertThat(Path.of("../..", guide))
         .content()
-        .containsPattern("kafka-clients.*" + Pattern.quote(KafkaClients.LEAST));
+        .containsPattern("kafka-clients.*" + Pattern.quote(ClientLibrary.LEAST));
   }
 }

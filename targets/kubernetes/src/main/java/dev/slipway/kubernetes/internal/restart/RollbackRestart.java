@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * rolling restart. The new pods lack the label by which deployments watch them, and are ready
  * before their replicas are in sync.
  */
-public record HandBack(
+public record RollbackRestart(
     KubernetesClient client,
     KubernetesAccess access,
     ProgressTracker tracker,
@@ -36,7 +36,7 @@ public record HandBack(
 
   /** Replaces the pods that Slipway has created, and waits until all pods are ready. */
   public void run(WorkloadPlan workload) {
-    // Such a pod may be the reason for the way back. It would block the others.
+    // Such a pod may be the reason for the rollback. It would block the others.
     List<NodePlan> failed =
         own(workload).stream().filter(node -> !serves(workload, node.name())).toList();
     failed.forEach(node -> delete(workload, node));

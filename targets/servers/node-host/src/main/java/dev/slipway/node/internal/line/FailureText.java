@@ -3,8 +3,8 @@ package dev.slipway.node.internal.line;
 import java.util.concurrent.ExecutionException;
 
 /** Describes an exception and its causes in one line. */
-public final class Reason {
-  private Reason() {}
+public final class FailureText {
+  private FailureText() {}
 
   public static String of(Throwable failure) {
     Throwable first =

@@ -1,4 +1,4 @@
-package dev.slipway.kubernetes.internal.review;
+package dev.slipway.kubernetes.internal.apply;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
@@ -41,7 +41,7 @@ public final class DeltaTexts {
   }
 
   /** Returns both values. The deltas of Kubernetes objects are masked already. */
-  static String values(Delta delta) {
+  public static String values(Delta delta) {
     return JsonLeaves.change(
         delta.before().orElse(null),
         delta.after().orElse(null),

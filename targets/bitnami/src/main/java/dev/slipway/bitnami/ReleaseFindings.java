@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Collects the obstacles of a release, and what its specification leaves out. */
-final class Findings {
+final class ReleaseFindings {
   private final Set<Obstacle> obstacles = new LinkedHashSet<>();
   private final Set<String> omissions = new LinkedHashSet<>();
 
@@ -20,7 +20,7 @@ final class Findings {
     omissions.add(PrintableText.escaped(omission));
   }
 
-  void addAll(Findings others) {
+  void addAll(ReleaseFindings others) {
     obstacles.addAll(others.obstacles);
     omissions.addAll(others.omissions);
   }

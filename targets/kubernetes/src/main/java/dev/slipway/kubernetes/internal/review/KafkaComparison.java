@@ -1,4 +1,4 @@
-package dev.slipway.kubernetes.internal.engine;
+package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
@@ -13,14 +13,12 @@ import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.apply.DeltaTexts;
 import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
-import dev.slipway.kubernetes.internal.review.DeltaTexts;
-import dev.slipway.kubernetes.internal.review.PlannedChanges;
-import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
@@ -155,7 +153,7 @@ final class KafkaComparison {
   }
 
   private Optional<SecurityUpdater> security() {
-    return SecurityUpdater.of(context.target(), plan(), context.tracker());
+    return SecurityUpdater.comparing(context.target(), difference, context.tracker());
   }
 
   private void read(ClusterPlan running) {
@@ -196,14 +194,14 @@ final class KafkaComparison {
     try (ClusterAdmin admin = access.admin()) {
       attempt("topics", () -> readTopics(running, admin));
       attempt("settings", () -> readSettings(running, admin));
-      if (PlannedChanges.isSecured(running) && PlannedChanges.isSecured(plan())) {
+      if (SecurityUpdater.isSecured(running) && SecurityUpdater.isSecured(plan())) {
         attempt(
             "users",
             () -> users = security().orElseThrow().userChanges(planned, admin, keepsListeners));
         if (!keepsListeners) {
           notCompared.add("passwords, since the listeners change");
         }
-      } else if (running.spec().security().isPresent() && !PlannedChanges.isSecured(running)) {
+      } else if (running.spec().security().isPresent() && !SecurityUpdater.isSecured(running)) {
         notCompared.add("users, since a change between plaintext and TLS is unfinished");
       }
       if (keepsListeners
@@ -244,7 +242,7 @@ final class KafkaComparison {
   private void readTopics(ClusterPlan running, ClusterAdmin admin) {
     ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), running);
     List<Delta> read =
-        new ArrayList<>(TopicSettings.deltas(running.spec(), goal, admin, throttle.notes()));
+        new ArrayList<>(TopicSettings.deltas(running.spec(), goal, admin, throttle.annotations()));
     Set<String> listed =
         read.stream()
             .filter(delta -> delta.path().equals(Subject.Topic.REPLICAS))

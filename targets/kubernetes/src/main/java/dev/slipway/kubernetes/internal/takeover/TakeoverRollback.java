@@ -6,7 +6,7 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.restart.HandBack;
+import dev.slipway.kubernetes.internal.restart.RollbackRestart;
 import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Returns a cluster to the tool that has created it. Each step can be repeated. */
-record WayBack(
+record TakeoverRollback(
     TargetContext target, TakeoverState state, ProgressTracker tracker, Runnable leaseCheck) {
   void run() {
     KubernetesClient client = target.client();
@@ -88,7 +88,8 @@ record WayBack(
               ClusterPlan plan = Planner.adopt(deployed, state.foreign().facts());
               try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
                 plan.workloads()
-                    .forEach(new HandBack(target.client(), access, tracker, leaseCheck)::run);
+                    .forEach(
+                        new RollbackRestart(target.client(), access, tracker, leaseCheck)::run);
               }
             });
   }

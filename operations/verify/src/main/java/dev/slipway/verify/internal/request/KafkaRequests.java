@@ -1,0 +1,188 @@
+package dev.slipway.verify.internal.request;
+
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.problem.RequestRefusedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * An admin client with a time limit. It waits for responses, divides and repeats requests, and
+ * fails with {@link RequestRefusedException} or {@link BrokersUnavailableException}. {@link
+ * TopicReader} and {@link TopicWriter} have the requests for topics.
+ */
+public final class KafkaRequests implements AutoCloseable {
+  /** The time limit for a response, which is also the default of Kafka's clients. */
+  private static final Timeout RESPONSE = Timeout.adaptive(Duration.ofSeconds(30));
+
+  private final Admin admin;
+  private final Supplier<Deadline> limit;
+
+  private KafkaRequests(Admin admin, Supplier<Deadline> limit) {
+    this.admin = admin;
+    this.limit = limit;
+  }
+
+  /** Opens an admin client. Each response has 30 seconds. */
+  public static KafkaRequests open(Map<String, ?> settings) {
+    return of(ClientLibrary.create(() -> Admin.create(new HashMap<String, Object>(settings))));
+  }
+
+  /** Uses an open admin client. Each response has 30 seconds. */
+  public static KafkaRequests of(Admin admin) {
+    return new KafkaRequests(admin, RESPONSE::start);
+  }
+
+  /** Returns the same client, whose waits all end at one deadline. */
+  public KafkaRequests within(Deadline deadline) {
+    return new KafkaRequests(admin, () -> deadline);
+  }
+
+  /** Returns the same client with another time limit for each wait. */
+  public KafkaRequests eachWithin(Timeout timeout) {
+    return new KafkaRequests(admin, timeout::start);
+  }
+
+  public Admin admin() {
+    return admin;
+  }
+
+  /** Returns the deadline of a wait that begins now. */
+  public Deadline deadline() {
+    return limit.get();
+  }
+
+  /** Waits for a response, which may be a failure. */
+  public <T> Response<T> response(Future<T> future) {
+    return Response.await(future, deadline());
+  }
+
+  /** Waits for the responses to the parts of one request, in the order of the keys. */
+  public <K, T> Map<K, Response<T>> responses(Map<K, KafkaFuture<T>> futures) {
+    Deadline deadline = deadline();
+    Map<K, Response<T>> responses = new LinkedHashMap<>();
+    futures.forEach((key, future) -> responses.put(key, Response.await(future, deadline)));
+    return responses;
+  }
+
+  /** Waits for a result, and throws a failure. */
+  public <T> T await(Future<T> future) {
+    return response(future).get();
+  }
+
+  /** Waits for a result, and throws a failure whose message begins with a text. */
+  public <T> T await(String what, Future<T> future) {
+    return response(future).get(what);
+  }
+
+  /** Repeats requests while they fail with an error of this type, and there is time. */
+  public <T> Response<T> retry(Class<? extends Throwable> transientError, Supplier<T> requests) {
+    return deadline()
+        .pollRequest(() -> Response.of(requests), response -> !response.is(transientError));
+  }
+
+  /** Sends items in as many requests as Kafka needs, one after the other. */
+  public <T> void inBatches(
+      Collection<T> items, ToIntFunction<T> records, Function<List<T>, KafkaFuture<?>> request) {
+    Batches.of(items, records).forEach(batch -> await(request.apply(batch)));
+  }
+
+  /** Returns the registered brokers. */
+  public Collection<Node> brokers() {
+    return await(admin.describeCluster().nodes());
+  }
+
+  /** Returns the broker that clients know as the controller; empty if there is none. */
+  public Optional<Integer> controller() {
+    return Optional.ofNullable(await(admin.describeCluster().controller()))
+        .filter(node -> !node.isEmpty())
+        .map(Node::id);
+  }
+
+  /**
+   * Returns the reason if fewer brokers are registered, there is no controller, or none responds.
+   */
+  public Optional<String> whyNotComplete(int brokers) {
+    DescribeClusterResult cluster = admin.describeCluster();
+    try {
+      int registered = await(cluster.nodes()).size();
+      if (registered < brokers) {
+        return Optional.of(registered + " of " + brokers + " brokers are registered");
+      }
+      Node controller = await(cluster.controller());
+      return controller == null || controller.isEmpty()
+          ? Optional.of("no broker is the controller")
+          : Optional.empty();
+    } catch (RequestRefusedException | BrokersUnavailableException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns the size of each replica on these brokers, or of the largest one on several. */
+  public Map<TopicPartition, Long> replicaSizes(Collection<Integer> brokers) {
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    for (Map<String, LogDirDescription> folders :
+        await(admin.describeLogDirs(brokers).allDescriptions()).values()) {
+      for (LogDirDescription folder : folders.values()) {
+        folder
+            .replicaInfos()
+            .forEach((key, replica) -> sizes.merge(key, replica.size(), Math::max));
+      }
+    }
+    return sizes;
+  }
+
+  /** Changes settings of brokers, topics or groups. An empty value deletes a setting. */
+  public Map<ConfigResource, Response<Void>> configure(
+      Map<ConfigResource, Map<String, Optional<String>>> settings) {
+    Map<ConfigResource, Response<Void>> responses = new LinkedHashMap<>();
+    for (var batch : Batches.of(settings.entrySet(), resource -> resource.getValue().size())) {
+      Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>();
+      batch.forEach(resource -> request.put(resource.getKey(), operations(resource.getValue())));
+      responses.putAll(responses(admin.incrementalAlterConfigs(request).values()));
+    }
+    return responses;
+  }
+
+  /** Changes settings of one resource, either all or none. */
+  public Response<Void> configure(ConfigResource resource, Map<String, Optional<String>> settings) {
+    return response(admin.incrementalAlterConfigs(Map.of(resource, operations(settings))).all());
+  }
+
+  private static List<AlterConfigOp> operations(Map<String, Optional<String>> settings) {
+    List<AlterConfigOp> operations = new ArrayList<>();
+    settings.forEach(
+        (name, value) ->
+            operations.add(
+                new AlterConfigOp(
+                    new ConfigEntry(name, value.orElse("")),
+                    value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
+    return operations;
+  }
+
+  /** Closes the client without waiting for its remaining requests. */
+  @Override
+  public void close() {
+    admin.close(Duration.ZERO);
+  }
+}

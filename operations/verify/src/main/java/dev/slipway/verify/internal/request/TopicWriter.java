@@ -1,0 +1,227 @@
+package dev.slipway.verify.internal.request;
+
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.probe.TimeLimit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.CreatePartitionsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, extends and deletes topics, in as many requests as Kafka needs. */
+public record TopicWriter(KafkaRequests kafka) {
+  /**
+   * Creates a topic, and returns the number of its partitions when all of them accept records.
+   *
+   * @throws RequestRefusedException if the topic exists, or Kafka refuses it
+   */
+  public int create(NewTopic topic) {
+    Throwable error = create(List.of(topic)).get(topic.name());
+    if (error != null) {
+      throw KafkaErrors.failure("topic " + topic.name() + " can't be created", error);
+    }
+    return partitions(topic);
+  }
+
+  /**
+   * Creates topics, and waits until their partitions accept records.
+   *
+   * @return the errors by topic, which include {@link TopicExistsException}
+   */
+  public Map<String, Throwable> create(Collection<NewTopic> topics) {
+    Map<String, Throwable> errors = request(topics);
+    List<TopicPartition> created = new ArrayList<>();
+    for (NewTopic topic : topics) {
+      if (!errors.containsKey(topic.name())) {
+        created.addAll(TopicReader.partitions(topic.name(), partitions(topic)));
+      }
+    }
+    awaitLeaders(created);
+    return errors;
+  }
+
+  /**
+   * Creates topics without waiting for their leaders, and returns the errors. A slow or replaced
+   * controller can report a timeout although it goes on, so requests are repeated while there is
+   * time.
+   */
+  public Map<String, Throwable> request(Collection<NewTopic> topics) {
+    Map<String, Throwable> errors = new TreeMap<>();
+    Set<String> doubtful = new HashSet<>();
+    List<NewTopic> missing = new ArrayList<>(topics);
+    kafka
+        .deadline()
+        .pollRequest(
+            () -> {
+              for (List<NewTopic> batch : Batches.of(missing, TopicWriter::records)) {
+                kafka
+                    .responses(kafka.admin().createTopics(batch).values())
+                    .forEach((topic, response) -> note(topic, response, errors, doubtful));
+              }
+              missing.removeIf(topic -> !isTransient(errors.get(topic.name())));
+              return missing;
+            },
+            List::isEmpty);
+    return errors;
+  }
+
+  private static int records(NewTopic topic) {
+    return 1
+        + Math.max(1, topic.numPartitions())
+        + (topic.configs() == null ? 0 : topic.configs().size());
+  }
+
+  /**
+   * Records the response for a topic.
+   *
+   * @param doubtful the topics that an earlier request may have created
+   */
+  private static void note(
+      String topic, Response<Void> response, Map<String, Throwable> errors, Set<String> doubtful) {
+    Throwable error = response.error().orElse(null);
+    if (error == null
+        || (error instanceof TopicExistsException
+            && !isTransient(error)
+            && doubtful.contains(topic))) {
+      errors.remove(topic);
+    } else if (!(error instanceof TimeoutException) || !errors.containsKey(topic)) {
+      // The end of the time limit says less than the last error of Kafka.
+      errors.put(topic, error);
+    }
+    if (error instanceof RetriableException) {
+      doubtful.add(topic);
+    }
+  }
+
+  private static boolean isTransient(@Nullable Throwable error) {
+    // With ZooKeeper, the deletion of a topic ends after its response.
+    return error instanceof RetriableException
+        || (error instanceof TopicExistsException
+            && String.valueOf(error.getMessage()).contains("marked for deletion"));
+  }
+
+  private int partitions(NewTopic topic) {
+    if (topic.numPartitions() > 0) {
+      return topic.numPartitions();
+    }
+    if (topic.replicasAssignments() != null) {
+      return topic.replicasAssignments().size();
+    }
+    return describe(topic.name()).partitions().size();
+  }
+
+  /** Describes a topic that a broker may receive later than the controller. */
+  public TopicDescription describe(String topic) {
+    return kafka
+        .retry(RetriableException.class, () -> kafka.await(new TopicReader(kafka).request(topic)))
+        .get();
+  }
+
+  /** Raises the numbers of partitions, and waits until all partitions accept records. */
+  public void grow(Map<String, Integer> counts) {
+    add(counts);
+    List<TopicPartition> partitions = new ArrayList<>();
+    counts.forEach((topic, count) -> partitions.addAll(TopicReader.partitions(topic, count)));
+    awaitLeaders(partitions);
+  }
+
+  /** Raises the numbers of partitions without waiting for their leaders. */
+  public void add(Map<String, Integer> counts) {
+    for (List<Map.Entry<String, Integer>> batch :
+        Batches.of(counts.entrySet(), Map.Entry::getValue)) {
+      Map<String, NewPartitions> request = new HashMap<>();
+      batch.forEach(
+          topic -> request.put(topic.getKey(), NewPartitions.increaseTo(topic.getValue())));
+      Map<String, Response<Void>> responses =
+          kafka.responses(kafka.admin().createPartitions(request).values());
+      for (Map.Entry<String, Integer> topic : batch) {
+        Response<Void> response = Objects.requireNonNull(responses.get(topic.getKey()));
+        // The client repeats a request after a timeout, and Kafka then refuses what it has done.
+        if (!response.is(InvalidPartitionsException.class)
+            || describe(topic.getKey()).partitions().size() != topic.getValue()) {
+          response.get("partitions can't be added to " + topic.getKey());
+        }
+      }
+    }
+  }
+
+  /** Lets the controller validate a number of partitions. Nothing is changed. */
+  public Response<Void> validatePartitions(String topic, int count) {
+    return kafka.response(
+        kafka
+            .admin()
+            .createPartitions(
+                Map.of(topic, NewPartitions.increaseTo(count)),
+                new CreatePartitionsOptions()
+                    .validateOnly(true)
+                    .timeoutMs(kafka.deadline().leftMillis()))
+            .all());
+  }
+
+  /** Returns the settings that a new topic would get. Nothing is changed. */
+  public Config defaults() {
+    NewTopic unused = new NewTopic(UUID.randomUUID().toString(), 1, (short) 1);
+    return kafka.await(
+        kafka
+            .admin()
+            .createTopics(List.of(unused), new CreateTopicsOptions().validateOnly(true))
+            .config(unused.name()));
+  }
+
+  /**
+   * Waits until the leaders of partitions respond. A new leader without the current metadata
+   * refuses the first records. If it then accepts later records of the same producer, it refuses
+   * the first ones for ever (KAFKA-14359).
+   *
+   * <p>The request is the one for active producers, since the client repeats it while a broker does
+   * not have the topic yet. A request for offsets fails in that case (KAFKA-15425).
+   */
+  public void awaitLeaders(Collection<TopicPartition> partitions) {
+    for (List<TopicPartition> batch : Batches.of(partitions)) {
+      Deadline deadline = kafka.deadline();
+      DescribeProducersOptions options =
+          new DescribeProducersOptions().timeoutMs(TimeLimit.millis(deadline.mostLeft()));
+      Response.await(kafka.admin().describeProducers(batch, options).all(), deadline)
+          .get("the leaders of partitions don't respond");
+    }
+  }
+
+  /** Deletes those of the topics that exist. Brokers may still list them afterwards. */
+  public void delete(Collection<String> topics) {
+    for (List<String> batch : Batches.of(topics)) {
+      kafka
+          .responses(requestDeletion(batch))
+          .forEach(
+              (topic, response) -> {
+                if (!response.is(UnknownTopicOrPartitionException.class)) {
+                  response.get("topic " + topic + " can't be deleted");
+                }
+              });
+    }
+  }
+
+  /** Sends the request that deletes topics, and doesn't wait. */
+  public Map<String, KafkaFuture<Void>> requestDeletion(List<String> topics) {
+    return kafka.admin().deleteTopics(topics).topicNameValues();
+  }
+}

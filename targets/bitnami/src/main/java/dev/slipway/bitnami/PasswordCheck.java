@@ -1,0 +1,85 @@
+package dev.slipway.bitnami;
+
+import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.model.SaslMechanism;
+import dev.slipway.core.model.SaslSpec;
+import dev.slipway.core.model.SaslUser;
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.kubernetes.internal.forward.PlainForwarder;
+import dev.slipway.kubernetes.internal.forward.PodPort;
+import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.security.sasl.SaslException;
+
+/** Checks the passwords of a release by logins at a broker. */
+record PasswordCheck(
+    KubernetesClient client,
+    ChartNodes brokers,
+    ChartListeners listeners,
+    ReleaseFindings findings) {
+  private static final Duration RESPONSE = Duration.ofSeconds(30);
+
+  /**
+   * Tries the passwords of the Secret, with which new pods will start, and returns the users that
+   * clients can be.
+   */
+  SaslSpec verified(ChartSasl users) {
+    SaslSpec spec = users.spec();
+    Optional<Integer> port =
+        Stream.concat(Stream.of(ChartListeners.CLIENT), listeners.external().stream())
+            .filter(listeners::hasSasl)
+            .map(listeners::port)
+            .findFirst();
+    if (port.isEmpty()) {
+      return spec;
+    }
+    SaslMechanism mechanism = new SaslUsers(spec).clientMechanism();
+    try (PlainForwarder broker =
+        PlainForwarder.open(
+            new PodPort(brokers.names().get(0), port.get()),
+            PortForwardDialer.of(client, brokers.namespace()))) {
+      Predicate<SaslUser> isAccepted =
+          user -> accepts(broker.endpoint(), users.login(mechanism, user));
+      spec.users().stream()
+          .filter(isAccepted.negate())
+          .forEach(
+              user ->
+                  findings.refuse(
+                      "password of " + user.name() + " in the Secret " + spec.source(),
+                      "refused by the brokers with " + mechanism.kafkaName(),
+                      "the one that clients use, since new pods start with it",
+                      "restore the password in the Secret"));
+      // Up to chart 23, the user of the brokers is accepted at all listeners.
+      return spec.interBrokerUser()
+          .filter(
+              user ->
+                  mechanism == SaslMechanism.PLAIN
+                      && spec.users().stream().noneMatch(other -> other.name().equals(user.name())))
+          .filter(isAccepted)
+          .map(user -> spec.toBuilder().user(user).build())
+          .orElse(spec);
+    }
+  }
+
+  private boolean accepts(Endpoint broker, ListenerSecurity login) {
+    try {
+      return !BrokerQuestion.advertised(broker, login, RESPONSE).isEmpty();
+    } catch (SaslException refused) {
+      return false;
+    } catch (IOException e) {
+      findings.refuse(
+          brokers.place() + ", listener for clients",
+          String.valueOf(e.getMessage()),
+          "a response",
+          "wait until the brokers serve");
+      return true;
+    }
+  }
+}

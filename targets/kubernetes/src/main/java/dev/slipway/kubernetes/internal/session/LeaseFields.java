@@ -1,0 +1,53 @@
+package dev.slipway.kubernetes.internal.session;
+
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The annotations and times of the Lease of a cluster. */
+final class LeaseFields {
+  static final Duration RENEWAL = Duration.ofSeconds(5);
+  static final String PURPOSE = "slipway.dev/purpose";
+  static final String STEPS = "slipway.dev/steps";
+  static final String COMPLETED = "slipway.dev/completed-steps";
+  static final String SEPARATOR = "; ";
+
+  private LeaseFields() {}
+
+  static ZonedDateTime now() {
+    return ZonedDateTime.now(ZoneOffset.UTC);
+  }
+
+  /**
+   * Checks whether the Lease was renewed recently. This is reliable only if the clocks of both
+   * computers agree.
+   */
+  static boolean isRecent(Lease lease) {
+    ZonedDateTime renewed = lease.getSpec().getRenewTime();
+    return renewed != null
+        && renewed.isAfter(now().minus(ClusterLease.LENGTH))
+        && renewed.isBefore(now().plus(RENEWAL));
+  }
+
+  static List<String> split(String steps) {
+    return steps.isEmpty() ? List.of() : List.of(steps.split(SEPARATOR, -1));
+  }
+
+  static String annotation(@Nullable Lease lease, String key) {
+    return lease == null || lease.getMetadata().getAnnotations() == null
+        ? ""
+        : lease.getMetadata().getAnnotations().getOrDefault(key, "");
+  }
+
+  static String holder(Lease lease) {
+    ZonedDateTime since = lease.getSpec().getAcquireTime();
+    return lease.getSpec().getHolderIdentity()
+        + (since == null
+            ? ""
+            : ", since " + DateTimeFormatter.ISO_INSTANT.format(since.withNano(0).toInstant()));
+  }
+}

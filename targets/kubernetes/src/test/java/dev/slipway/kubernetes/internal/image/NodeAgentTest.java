@@ -1,0 +1,22 @@
+package dev.slipway.kubernetes.internal.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NodeAgentTest {
+  /** A JVM that can't load its agent doesn't start, and custom images may have Java 11. */
+  @ParameterizedTest
+  @ValueSource(strings = {"CatchUpAgent", "JsonLogLayout", "UnfinishedMetric"})
+  void isCompiledForJava11(String name) throws IOException {
+    try (InputStream file =
+        NodeAgent.class.getResourceAsStream(
+            "/dev/slipway/kubernetes/internal/agent/" + name + ".class")) {
+      assertThat(Objects.requireNonNull(file).readNBytes(8)).endsWith(0, 55);
+    }
+  }
+}
