@@ -76,4 +76,14 @@ public interface VariedSentence extends MeshlessSentence {
    * @throws IllegalStateException if this part or a value in it is set twice
    */
   VariedSentence kafka(Consumer<? super KafkaSpec.Builder> described);
+
+  /**
+   * Changes the number of brokers.
+   *
+   * @throws IllegalArgumentException if it is not positive
+   * @throws IllegalStateException if the brokers are changed twice
+   */
+  default VariedSentence kafka(int brokers) {
+    return kafka(kafka -> kafka.brokers(brokers));
+  }
 }

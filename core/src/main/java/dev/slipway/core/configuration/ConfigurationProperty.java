@@ -76,6 +76,22 @@ public final class ConfigurationProperty<T> {
           true,
           "Whether the child JVM of an embedded cluster is kept for the next cluster");
 
+  /** The folder with further versions of Kafka for embedded clusters. */
+  public static final ConfigurationProperty<String> SERVERS =
+      new ConfigurationProperty<>(
+          "servers",
+          ValueType.text("a folder"),
+          "",
+          "A folder with the jars of further versions of Kafka for embedded clusters");
+
+  /** The version of Kafka for embedded clusters whose specification has the default. */
+  public static final ConfigurationProperty<String> KAFKA_VERSION =
+      new ConfigurationProperty<>(
+          "kafka-version",
+          ValueType.text("a version of Kafka"),
+          "",
+          "The version of Kafka for embedded clusters whose specification has the default version");
+
   /** A switch that serves a web page for each cluster of JUnit tests. */
   public static final ConfigurationProperty<Boolean> PAGE =
       new ConfigurationProperty<>(
@@ -112,7 +128,17 @@ public final class ConfigurationProperty<T> {
 
   static List<ConfigurationProperty<?>> all() {
     return List.of(
-        TARGET, REUSE, LINGER, KEEP_ON_FAILURE, PAGE, PAGE_WAIT, ARCHIVE, WARM_START, K3S_IMAGE);
+        TARGET,
+        REUSE,
+        LINGER,
+        KEEP_ON_FAILURE,
+        PAGE,
+        PAGE_WAIT,
+        ARCHIVE,
+        WARM_START,
+        SERVERS,
+        KAFKA_VERSION,
+        K3S_IMAGE);
   }
 
   /** Returns the name, such as {@code slipway.k3s.image}. */

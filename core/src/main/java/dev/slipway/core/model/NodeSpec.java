@@ -73,6 +73,11 @@ public abstract sealed class NodeSpec permits VersionedSpec, KraftSpec {
     /** Sets {@link NodeSpec#storage()}. */
     B storage(StorageSpec storage);
 
+    /** Sets {@link NodeSpec#storage()} to a volume with the given size, such as {@code 20Gi}. */
+    default B storage(String size) {
+      return storage(StorageSpec.persistent(size));
+    }
+
     /** Sets {@link NodeSpec#placement()}. */
     B placement(PlacementSpec placement);
 

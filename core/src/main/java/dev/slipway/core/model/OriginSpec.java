@@ -17,16 +17,13 @@ public abstract class OriginSpec {
   OriginSpec() {}
 
   /** The omissions that change what a client sees, such as a permission that is left out. */
-  @Format(TextFormat.FREE_TEXT)
-  public abstract List<String> omissions();
+  @Format(TextFormat.FREE_TEXT) public abstract List<String> omissions();
 
   /** The original principals of the users that have other names, by these names. */
-  @Format(keys = TextFormat.FREE_TEXT, value = TextFormat.FREE_TEXT)
-  public abstract Map<String, String> principals();
+  @Format(keys = TextFormat.FREE_TEXT, value = TextFormat.FREE_TEXT) public abstract Map<String, String> principals();
 
   /** The ACLs and quotas of the original that a specification can't have, each as a text. */
-  @Format(TextFormat.FREE_TEXT)
-  public abstract List<String> otherPermissions();
+  @Format(TextFormat.FREE_TEXT) public abstract List<String> otherPermissions();
 
   @Value.Check
   OriginSpec check() {

@@ -5,6 +5,7 @@ import dev.slipway.core.backup.BackupProvider;
 import dev.slipway.core.backup.Restore;
 import dev.slipway.core.internal.layout.Racks;
 import dev.slipway.core.model.CheckReturnValue;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.plan.ListenerPlan;
@@ -24,6 +25,11 @@ import java.util.TreeMap;
 public interface Deployment extends AutoCloseable {
   /** Returns the plan from which the cluster was launched. */
   ClusterPlan plan();
+
+  /** Returns the specification of the cluster, from which a changed one can be built. */
+  default ClusterSpec spec() {
+    return plan().spec();
+  }
 
   /**
    * Returns the {@code host:port} of every broker, separated by commas, on the first listener that

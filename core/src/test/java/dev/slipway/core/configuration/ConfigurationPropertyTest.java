@@ -17,12 +17,14 @@ class ConfigurationPropertyTest {
             ConfigurationProperty.all().stream()
                 .map(
                     property ->
-                        "| `%s` | `%s` | %s | `%s` |"
+                        "| `%s` | `%s` | %s | %s |"
                             .formatted(
                                 property.name(),
                                 ConfigurationProperty.variable(property.name()),
                                 property.description(),
-                                property.defaultValue()))
+                                property.defaultValue().equals("")
+                                    ? "none"
+                                    : "`" + property.defaultValue() + "`"))
                 .toList());
   }
 }

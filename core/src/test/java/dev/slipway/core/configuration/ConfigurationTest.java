@@ -57,25 +57,18 @@ class ConfigurationTest {
   @Test
   void readsEachPropertyFromEachSource() {
     Map<ConfigurationProperty<?>, String> values =
-        Map.of(
-            TARGET,
-            "k3s",
-            REUSE,
-            "true",
-            LINGER,
-            "PT5M",
-            KEEP_ON_FAILURE,
-            "true",
-            ConfigurationProperty.PAGE,
-            "true",
-            ConfigurationProperty.PAGE_WAIT,
-            "PT1M",
-            ARCHIVE,
-            "prepared",
-            ConfigurationProperty.WARM_START,
-            "false",
-            K3S_IMAGE,
-            "rancher/k3s:v1.33.1-k3s1");
+        Map.ofEntries(
+            Map.entry(TARGET, "k3s"),
+            Map.entry(REUSE, "true"),
+            Map.entry(LINGER, "PT5M"),
+            Map.entry(KEEP_ON_FAILURE, "true"),
+            Map.entry(ConfigurationProperty.PAGE, "true"),
+            Map.entry(ConfigurationProperty.PAGE_WAIT, "PT1M"),
+            Map.entry(ARCHIVE, "prepared"),
+            Map.entry(ConfigurationProperty.WARM_START, "false"),
+            Map.entry(K3S_IMAGE, "rancher/k3s:v1.33.1-k3s1"),
+            Map.entry(ConfigurationProperty.SERVERS, "target/kafka"),
+            Map.entry(ConfigurationProperty.KAFKA_VERSION, "3.7.2"));
 
     assertThat(values.keySet()).containsExactlyInAnyOrderElementsOf(ConfigurationProperty.all());
     values.forEach(

@@ -58,6 +58,6 @@ class EmbeddedFixesTest {
                 "kafka.version",
                 "3.7.2",
                 "3.9.2 or 4.3.1, the versions of this target",
-                "use one of these versions, or deploy on Kubernetes"));
+                "use one of these versions, or copy org.apache.kafka:kafka_2.13 of this version with its dependencies into a folder, and set slipway.servers or serversIn(...) to it; docs/embedded.md has the lines for Maven and Gradle"));
   }
 }

@@ -14,7 +14,6 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.planning.internal.check.LimitChecks;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.target.CertificateAuthority;
-import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import dev.slipway.embedded.internal.folder.UserTempFolder;
@@ -86,13 +85,13 @@ final class ClusterLauncher {
       CertificateAuthority.Factory.load();
       ClusterAdmin.Factory.load();
     }
-    ClassLoader loader = ClusterLauncher.class.getClassLoader();
+    options.containers().ifPresent(containers -> containers.requirePossible(spec));
     EmbeddedPlanner blueprint =
-        new EmbeddedPlanner(spec, options, ServerBundle.versions(loader, spec.kafka().version()));
+        new EmbeddedPlanner(spec, options, options.catalog().versions(spec.kafka().version()));
     // This runs in parallel to the planning, since both take a while in a new JVM.
     CompletableFuture<ServerRuntime> unpacking =
         CompletableFuture.supplyAsync(
-            () -> ServerRuntime.unpacked(loader, spec, options), ClusterLauncher::besideTheCaller);
+            () -> ServerRuntime.unpacked(spec, options), ClusterLauncher::besideTheCaller);
     PortReservations ports = PortReservations.open();
     try {
       ClusterPorts wanted = new ClusterPorts(spec, ports);
@@ -196,9 +195,7 @@ final class ClusterLauncher {
     ExclusiveRuntime runtime = new ExclusiveRuntime(folder, ports, hosts.all(), proxies);
     EmbeddedDeployment deployment = new EmbeddedDeployment(plan, runtime, nodes, failures, phases);
     try {
-      if (options.networkFaults()) {
-        openProxies(plan, ports);
-      }
+      openProxies(plan, ports);
       phases.timed(
           "launch",
           () -> {
@@ -316,12 +313,17 @@ final class ClusterLauncher {
   /** Starts the child JVMs, and writes the configuration of the nodes while the JVMs boot. */
   private void launch(ClusterPlan plan, Map<String, EmbeddedNode> nodes, DataFolder files) {
     nodes.values().forEach(node -> node.host().process());
-    writing(files, () -> files.write(plan, proxies::bound));
+    writing(files, () -> files.write(plan, proxies::settings));
   }
 
   private void openProxies(ClusterPlan plan, PortReservations ports) {
     try {
-      proxies.open(plan, ports::any);
+      if (options.networkFaults()) {
+        proxies.open(plan, ports::any);
+      }
+      if (options.containers().isPresent()) {
+        proxies.openForContainers(options.containers().get(), plan, ports::any);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(
           "proxies of cluster '" + plan.name() + "': " + e.getMessage(), e);

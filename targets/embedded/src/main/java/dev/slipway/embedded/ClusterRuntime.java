@@ -1,8 +1,10 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.BrokerNetwork;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The folder and processes of a cluster, and how they are released when its deployment ends. */
@@ -38,5 +40,10 @@ interface ClusterRuntime {
   /** Returns the proxy of a broker; empty if clients connect directly. */
   default Optional<BrokerNetwork> network(int broker) {
     return Optional.empty();
+  }
+
+  /** Returns the addresses that the brokers advertise to containers, if any. */
+  default List<Endpoint> containerAddresses() {
+    return List.of();
   }
 }

@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -242,9 +243,11 @@ final class DataFolder {
    * Writes the configuration of every node, and the list of topics. Existing data stays, except
    * that of KRaft in a rollback.
    *
-   * @param listeners changes the setting {@code listeners} of a broker
+   * @param listeners returns the value of a broker's setting for listeners, in place of the planned
+   *     one
    */
-  void write(ClusterPlan plan, UnaryOperator<String> listeners) throws IOException {
+  void write(ClusterPlan plan, BiFunction<BrokerPlan, PlannedSetting, String> listeners)
+      throws IOException {
     if (MigrationSpec.phaseOf(plan.spec())
         .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))) {
       deleteKraftData(plan);
@@ -265,7 +268,10 @@ final class DataFolder {
     for (BrokerPlan broker : plan.brokers()) {
       // All addresses on this machine are known before a broker starts.
       writeKafka(
-          broker, changed(broker.config().whenKnown().orElseThrow(), "listeners", listeners));
+          broker,
+          changed(
+              broker.config().whenKnown().orElseThrow(),
+              setting -> listeners.apply(broker, setting)));
     }
     if (!plan.voters().isEmpty()) {
       for (ControllerPlan controller : plan.controllers()) {
@@ -310,19 +316,19 @@ final class DataFolder {
     String folder = root.relativize(Path.of(node.folder())).toString();
     write(
         node.name(),
-        node.folder().contains(",") ? changed(file, "log.dirs", absolute -> folder) : file);
+        node.folder().contains(",")
+            ? changed(file, setting -> setting.key().equals("log.dirs") ? folder : setting.value())
+            : file);
   }
 
-  private static ConfigFile changed(ConfigFile file, String key, UnaryOperator<String> change) {
+  private static ConfigFile changed(ConfigFile file, Function<PlannedSetting, String> value) {
     return new ConfigFile(
         file.name(),
         file.settings().stream()
             .map(
                 setting ->
-                    setting.key().equals(key)
-                        ? new PlannedSetting(
-                            key, change.apply(setting.value()), setting.origin(), setting.reason())
-                        : setting)
+                    new PlannedSetting(
+                        setting.key(), value.apply(setting), setting.origin(), setting.reason()))
             .toList());
   }
 

@@ -41,6 +41,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -240,6 +241,35 @@ public final class EmbeddedDeployment implements Deployment {
   @Override
   public BrokerNetwork network(int broker) {
     return runtime.network(broker(broker).id()).orElseGet(() -> Deployment.super.network(broker));
+  }
+
+  /**
+   * Returns the {@code bootstrap.servers} of clients in containers.
+   *
+   * @throws IllegalStateException without {@link EmbeddedTarget#reachableFromContainers(String)}
+   */
+  public String containerBootstrapServers() {
+    return containerAddresses().map(Endpoint::toString).collect(Collectors.joining(","));
+  }
+
+  /**
+   * Returns the ports of {@link #containerBootstrapServers()}, such as for {@code
+   * Testcontainers.exposeHostPorts}.
+   *
+   * @throws IllegalStateException without {@link EmbeddedTarget#reachableFromContainers(String)}
+   */
+  public int[] containerPorts() {
+    return containerAddresses().mapToInt(Endpoint::port).toArray();
+  }
+
+  private Stream<Endpoint> containerAddresses() {
+    if (runtime.containerAddresses().isEmpty()) {
+      throw new IllegalStateException(
+          "cluster "
+              + plan().name()
+              + ": no listener for containers (expected: a target with reachableFromContainers(...))");
+    }
+    return runtime.containerAddresses().stream();
   }
 
   /** Returns the phases of the start with their durations, in order. */

@@ -2,8 +2,14 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
+import dev.slipway.embedded.internal.bundle.ServerCatalog;
+import dev.slipway.embedded.internal.network.ContainerAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,12 +36,20 @@ record EmbeddedOptions(
     boolean discardsDifferences,
     boolean networkFaults,
     List<Path> plugins,
-    boolean startsWarm) {
+    boolean startsWarm,
+    List<Path> servers,
+    Optional<String> kafkaVersion,
+    Optional<ContainerAccess> containers) {
   private static final Timeout READY_LIMIT = Timeout.adaptive(Duration.ofMinutes(2));
 
   EmbeddedOptions {
     ignored = Set.copyOf(ignored);
     plugins = List.copyOf(plugins);
+    servers = List.copyOf(servers);
+    if (reuse.isPresent() && containers.isPresent()) {
+      throw new IllegalArgumentException(
+          "reused: with a listener for containers (expected: none, since other runs use the cluster)");
+    }
     if (reuse.isPresent() && (networkFaults || !plugins.isEmpty())) {
       throw new IllegalArgumentException(
           "reused: with "
@@ -65,7 +79,32 @@ record EmbeddedOptions(
         false,
         false,
         List.of(),
-        true);
+        true,
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Returns the servers of the class path and of the folders. */
+  ServerCatalog catalog() {
+    return ServerCatalog.of(servers);
+  }
+
+  /**
+   * Returns a specification with this target's version of Kafka, unless it names one of its own.
+   */
+  ClusterSpec withKafkaVersion(ClusterSpec spec) {
+    if (kafkaVersion.isEmpty()
+        || spec.kafka().pinVersion()
+        || !spec.kafka().version().equals(KafkaSpec.DEFAULT_VERSION)) {
+      return spec;
+    }
+    ClusterSpec.Builder changed =
+        spec.toBuilder().kafka(spec.kafka().toBuilder().version(kafkaVersion.get()).build());
+    if (KafkaSpec.isSinceFour(kafkaVersion.get()) && spec.quorum() instanceof ZooKeeperSpec) {
+      changed.quorum(new CombinedKraft());
+    }
+    return changed.build();
   }
 
   /** Returns a copy with the changes that are made to a draft. */
@@ -85,7 +124,10 @@ record EmbeddedOptions(
         draft.discardsDifferences,
         draft.networkFaults,
         draft.plugins,
-        draft.startsWarm);
+        draft.startsWarm,
+        draft.servers,
+        draft.kafkaVersion,
+        draft.containers);
   }
 
   /** A mutable copy of the options. */
@@ -103,6 +145,9 @@ record EmbeddedOptions(
     boolean networkFaults;
     List<Path> plugins;
     boolean startsWarm;
+    List<Path> servers;
+    Optional<String> kafkaVersion;
+    Optional<ContainerAccess> containers;
 
     private Draft(EmbeddedOptions options) {
       this.processPerNode = options.processPerNode;
@@ -118,6 +163,9 @@ record EmbeddedOptions(
       this.networkFaults = options.networkFaults;
       this.plugins = options.plugins;
       this.startsWarm = options.startsWarm;
+      this.servers = options.servers;
+      this.kafkaVersion = options.kafkaVersion;
+      this.containers = options.containers;
     }
   }
 }

@@ -10,7 +10,6 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.core.planning.internal.user.ImplicitUsers;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerVersions;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -37,7 +36,7 @@ record EmbeddedPlanner(ClusterSpec spec, EmbeddedOptions options, ServerVersions
         .folder(folder.toString())
         .ports(ports)
         .kafkaVersion(versions.kafka())
-        .availableKafkaVersions(ServerBundle.kafkaVersions(getClass().getClassLoader()))
+        .availableKafkaVersions(options.catalog().kafkaVersions())
         .zookeeperVersion(versions.zookeeper())
         .honoured(EnumSet.of(Feature.HEAP, Feature.SECURITY))
         .ignored(options.ignored())

@@ -13,13 +13,15 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Target;
-import dev.slipway.embedded.internal.bundle.ServerBundle;
+import dev.slipway.embedded.internal.network.ContainerAccess;
 import dev.slipway.embedded.internal.process.ClassDataArchive;
+import java.net.InetAddress;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -33,6 +35,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -84,9 +87,84 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   static EmbeddedTarget create(Configuration configuration) {
     EmbeddedTarget target =
         new EmbeddedTarget(EmbeddedOptions.unspecified(ClassDataArchiveMode.of(configuration)));
+    String servers = configuration.value(ConfigurationProperty.SERVERS);
+    String version = configuration.value(ConfigurationProperty.KAFKA_VERSION);
+    if (!servers.isEmpty()) {
+      target = target.serversIn(Path.of(servers));
+    }
+    if (!version.isEmpty()) {
+      target = target.defaultKafkaVersion(version);
+    }
     return configuration.value(ConfigurationProperty.WARM_START)
         ? target
         : target.withoutWarmStart();
+  }
+
+  /**
+   * Adds the servers of Apache Kafka 3.3 or later in a folder, which the version of a specification
+   * can then select. If unspecified, there are those of the server artifacts on the class path, and
+   * those in the folder of the setting {@code slipway.servers}. ZooKeeper always comes from the
+   * server artifact.
+   *
+   * @param folder a distribution, a folder with {@code kafka_2.13} and its dependencies, or a
+   *     folder of several of these. It is read at each deployment, which refuses one without
+   *     servers
+   */
+  @CheckReturnValue
+  public EmbeddedTarget serversIn(Path folder) {
+    return with(
+        draft ->
+            draft.servers =
+                Stream.concat(
+                        options.servers().stream(), Stream.of(folder.toAbsolutePath().normalize()))
+                    .distinct()
+                    .toList());
+  }
+
+  /**
+   * Sets the version of Kafka for specifications that have the default version and don't
+   * {@linkplain KafkaSpec#pinVersion() pin} it. From Kafka 4 on, their brokers are also the
+   * controllers in place of ZooKeeper. If unspecified, the setting {@code slipway.kafka-version}
+   * applies.
+   *
+   * @throws IllegalArgumentException if it is no version such as {@code 3.7.2}
+   */
+  @CheckReturnValue
+  public EmbeddedTarget defaultKafkaVersion(String version) {
+    if (!version.matches("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}")) {
+      throw new IllegalArgumentException(
+          "default version of Kafka: '"
+              + PrintableText.of(version)
+              + "' (expected: three numbers, such as 3.7.2)");
+    }
+    return with(draft -> draft.kafkaVersion = Optional.of(version));
+  }
+
+  /**
+   * Adds a plaintext listener for clients in containers, whose addresses {@link
+   * EmbeddedDeployment#containerBootstrapServers()} returns. Its ports are open only at {@code
+   * 127.0.0.1}, where Docker Desktop and {@code Testcontainers.exposeHostPorts} connect. Secured
+   * and reused clusters can't have this listener.
+   *
+   * @param host the name of this machine in containers, such as {@code
+   *     host.testcontainers.internal}
+   */
+  @CheckReturnValue
+  public EmbeddedTarget reachableFromContainers(String host) {
+    return with(
+        draft -> draft.containers = Optional.of(new ContainerAccess(host, Optional.empty())));
+  }
+
+  /**
+   * Adds a listener like {@link #reachableFromContainers(String)}, and opens its ports at a further
+   * address of this machine. Everybody who reaches that address can use the cluster.
+   *
+   * @param address the address of one interface, such as that of Docker's bridge
+   */
+  @CheckReturnValue
+  public EmbeddedTarget reachableFromContainers(String host, InetAddress address) {
+    return with(
+        draft -> draft.containers = Optional.of(new ContainerAccess(host, Optional.of(address))));
   }
 
   /**
@@ -378,6 +456,10 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    */
   @Override
   public EmbeddedDeployment deploy(ClusterSpec spec) {
+    return deployExactly(options.withKafkaVersion(spec));
+  }
+
+  private EmbeddedDeployment deployExactly(ClusterSpec spec) {
     return FolderMigration.of(spec, options)
         .map(migration -> migration.run(warningLog()))
         .orElseGet(
@@ -410,7 +492,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * @throws MissingProviderException if no server artifact is on the class path
    */
   public Path prepareArchive() {
-    return prepareArchive(KafkaSpec.DEFAULT_VERSION);
+    return prepareArchive(options.kafkaVersion().orElse(KafkaSpec.DEFAULT_VERSION));
   }
 
   /**
@@ -420,10 +502,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * @param kafkaVersion the version of Kafka in the artifact
    */
   public Path prepareArchive(String kafkaVersion) {
-    return ClassDataArchive.of(
-            ServerBundle.unpack(
-                EmbeddedTarget.class.getClassLoader(), kafkaVersion, options.cache()))
-        .make();
+    return ClassDataArchive.of(options.catalog().unpack(kafkaVersion, options.cache())).make();
   }
 
   /** Checks whether the other object is a target with equal options. */

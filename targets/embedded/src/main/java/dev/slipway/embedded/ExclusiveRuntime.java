@@ -1,11 +1,13 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.target.BrokerNetwork;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import dev.slipway.embedded.internal.network.ClusterProxies;
 import dev.slipway.embedded.internal.port.PortReservations;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -69,5 +71,10 @@ record ExclusiveRuntime(
   @Override
   public Optional<BrokerNetwork> network(int broker) {
     return proxies.of(broker);
+  }
+
+  @Override
+  public List<Endpoint> containerAddresses() {
+    return proxies.ofContainers();
   }
 }

@@ -15,7 +15,6 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
-import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.DiskSpace;
 import dev.slipway.embedded.internal.port.ClusterPorts;
 import dev.slipway.embedded.internal.port.PortReservations;
@@ -208,9 +207,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
     ClusterSpec result = migration.result();
     try (PortReservations ports = PortReservations.open()) {
       return new EmbeddedPlanner(
-              result,
-              options,
-              ServerBundle.versions(getClass().getClassLoader(), result.kafka().version()))
+              result, options, options.catalog().versions(result.kafka().version()))
           .facts(files.root(), new ClusterPorts(result, ports).choose());
     }
   }

@@ -7,7 +7,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerVersions;
 import dev.slipway.embedded.internal.process.NodeDescriptor;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
@@ -48,8 +47,7 @@ final class ReusedClusterLauncher {
     this.spec = spec;
     this.warnings = warnings;
     this.options = options;
-    ServerVersions versions =
-        ServerBundle.versions(ReusedClusterLauncher.class.getClassLoader(), spec.kafka().version());
+    ServerVersions versions = options.catalog().versions(spec.kafka().version());
     this.blueprint = new EmbeddedPlanner(spec, options, versions);
     this.place =
         ReusedClusterRegistry.of(

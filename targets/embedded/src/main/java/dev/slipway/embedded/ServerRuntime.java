@@ -15,8 +15,8 @@ import java.util.Optional;
  */
 record ServerRuntime(
     ServerBundle bundle, Optional<ClassDataArchive> archive, List<String> jvmOptions) {
-  static ServerRuntime unpacked(ClassLoader loader, ClusterSpec spec, EmbeddedOptions options) {
-    ServerBundle bundle = ServerBundle.unpack(loader, spec.kafka().version(), options.cache());
+  static ServerRuntime unpacked(ClusterSpec spec, EmbeddedOptions options) {
+    ServerBundle bundle = options.catalog().unpack(spec.kafka().version(), options.cache());
     Optional<ClassDataArchive> archive =
         options.archive().uses() ? Optional.of(ClassDataArchive.of(bundle)) : Optional.empty();
     return new ServerRuntime(

@@ -29,6 +29,7 @@ import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -455,6 +456,21 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   /** Connects to a running cluster whose namespace has the same name as the cluster. */
   public KubernetesDeployment attach(String name) {
     return attach(name, name);
+  }
+
+  /**
+   * Lists the clusters that Slipway has deployed, which needs {@code list} of ConfigMaps in all
+   * namespaces.
+   *
+   * @throws ApplyException if they can't be listed
+   */
+  public List<ManagedCluster> clusters() {
+    return ClusterLister.list(TargetContext.of(options), Optional.empty());
+  }
+
+  /** Lists the clusters whose brokers are in a namespace, like {@link #clusters()}. */
+  public List<ManagedCluster> clusters(String namespace) {
+    return ClusterLister.list(TargetContext.of(options), Optional.of(namespace));
   }
 
   /** Returns the URL of the API server, the namespace of the brokers, and the name. */

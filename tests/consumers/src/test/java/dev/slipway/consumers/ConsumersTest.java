@@ -25,6 +25,12 @@ class ConsumersTest {
     project.test();
   }
 
+  @Test
+  @Tag("thorough")
+  void runsOtherVersionOfKafka() throws Exception {
+    new ConsumerProject("kafka-version").test("-Dkafka.version=3.7.2");
+  }
+
   /** Tests that a second run finds the cluster of the first. It ends the cluster. */
   @Test
   @Tag("thorough")

@@ -4,6 +4,7 @@
     consumers = {
       "dev.slipway.backup.*",
       "dev.slipway.bitnami.*",
+      "dev.slipway.embedded.*",
       "dev.slipway.kubernetes.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.verify.*"

@@ -5,6 +5,7 @@
       "dev.slipway.bitnami.*",
       "dev.slipway.embedded.*",
       "dev.slipway.kubernetes.*",
+      "dev.slipway.node.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.verify.*"
     })

@@ -7,6 +7,7 @@ import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 
 /**
  * A running Kafka cluster, 2.8 or later, of which only the settings of a client are known. No
@@ -87,11 +87,8 @@ public final class ExistingCluster {
    */
   @CheckReturnValue
   public ClusterDescription read() {
-    Admin admin = clients().admin();
-    try {
-      return new ClusterReader(admin, clients()).read();
-    } finally {
-      admin.close(Duration.ZERO);
+    try (KafkaRequests kafka = clients().admin()) {
+      return new ClusterReader(kafka, clients()).read();
     }
   }
 

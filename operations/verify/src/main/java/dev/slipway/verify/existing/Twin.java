@@ -1,5 +1,9 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.configuration.ConfigurationProperty;
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -9,12 +13,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +34,9 @@ import java.util.stream.Stream;
 public final class Twin {
   private static final int BROKERS = 3;
   private static final String SERVERS = "META-INF/slipway/server-bundle.properties";
+
+  private static final Pattern SERVER_JAR =
+      Pattern.compile("kafka_2\\.1\\d-(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})\\.jar");
 
   private final ClusterSpec original;
   private final ClusterSpec spec;
@@ -112,6 +124,16 @@ public final class Twin {
     } catch (IOException e) {
       throw new UncheckedIOException(SERVERS + ": can't be read", e);
     }
+    Optional<BrokerProtocol> minor = BrokerProtocol.of(original.kafka().version());
+    Optional<String> same =
+        Stream.concat(inFolder().stream(), versions.stream())
+            .filter(version -> BrokerProtocol.of(version).equals(minor))
+            .max(
+                Comparator.<String, Boolean>comparing(original.kafka().version()::equals)
+                    .thenComparing(version -> Version.of(version).orElseThrow()));
+    if (same.isPresent()) {
+      return same.get();
+    }
     boolean isSinceFour = KafkaSpec.isSinceFour(original.kafka().version());
     return versions.stream()
         .max(
@@ -127,5 +149,22 @@ public final class Twin {
     return "Twin of "
         + original.name()
         + omissions.stream().map(omission -> "\n  - " + omission).collect(Collectors.joining());
+  }
+
+  /** Returns the versions of Kafka in the folder of the setting {@code slipway.servers}. */
+  private static List<String> inFolder() {
+    String folder = Configuration.ofProcess().value(ConfigurationProperty.SERVERS);
+    if (folder.isEmpty()) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(Path.of(folder), 3, FileVisitOption.FOLLOW_LINKS)) {
+      return files
+          .map(file -> SERVER_JAR.matcher(String.valueOf(file.getFileName())))
+          .filter(Matcher::matches)
+          .map(jar -> jar.group(1))
+          .toList();
+    } catch (IOException reportedByTheTarget) {
+      return List.of();
+    }
   }
 }

@@ -1,5 +1,7 @@
 package dev.slipway.node;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Exit;
@@ -23,9 +25,36 @@ final class ExitTrap {
    */
   static ExitTrap install(Supplier<Collection<ServerRun>> hosted) {
     ExitTrap trap = new ExitTrap(hosted);
-    Exit.setExitProcedure((status, message) -> trap.exit("exit", status, message));
-    Exit.setHaltProcedure((status, message) -> trap.exit("halt", status, message));
+    if (KafkaRelease.isAtLeast(4, 4)) {
+      trap.installByReflection("setExitProcedure", "exit");
+      trap.installByReflection("setHaltProcedure", "halt");
+    } else {
+      Exit.setExitProcedure((status, message) -> trap.exit("exit", status, message));
+      Exit.setHaltProcedure((status, message) -> trap.exit("halt", status, message));
+    }
     return trap;
+  }
+
+  /** Replaces a procedure of the class that Kafka 4.4 has moved. */
+  private void installByReflection(String setter, String kind) {
+    try {
+      Class<?> exit = Class.forName("org.apache.kafka.common.utils.internals.Exit");
+      Class<?> procedure = Class.forName(exit.getName() + "$Procedure");
+      InvocationHandler handler =
+          (proxy, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+              return method.invoke(this, arguments);
+            }
+            exit(kind, (int) arguments[0], (String) arguments[1]);
+            return null;
+          };
+      exit.getMethod(setter, procedure)
+          .invoke(
+              null,
+              Proxy.newProxyInstance(exit.getClassLoader(), new Class<?>[] {procedure}, handler));
+    } catch (ReflectiveOperationException e) {
+      throw KraftInternals.moved(e);
+    }
   }
 
   void exit(int status) {

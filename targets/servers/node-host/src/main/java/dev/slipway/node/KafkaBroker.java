@@ -78,7 +78,11 @@ final class KafkaBroker implements HostedServer {
             RETRY_INTERVAL,
             () -> {
               KafkaServer broker =
-                  new KafkaServer(parsed, Time.SYSTEM, Option.empty(), parsed.migrationEnabled());
+                  new KafkaServer(
+                      parsed,
+                      Time.SYSTEM,
+                      Option.empty(),
+                      KafkaRelease.isAtLeast(3, 4) && parsed.migrationEnabled());
               server = broker;
               broker.startup();
               return broker;

@@ -1,8 +1,10 @@
 package dev.slipway.node;
 
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import kafka.server.BrokerServer;
 import kafka.server.KafkaRaftServer;
 import scala.Option;
@@ -21,13 +23,11 @@ final class KraftBrokerAccess implements MetadataWait.BrokerMetadata {
   /** Returns the broker of a node; empty if the node is only a controller. */
   static Optional<KraftBrokerAccess> of(KafkaRaftServer server) {
     try {
-      Field field = KafkaRaftServer.class.getDeclaredField("broker");
-      field.setAccessible(true);
-      return field.get(server) instanceof Option<?> some && some.isDefined()
+      return KraftInternals.field(server, "broker") instanceof Option<?> some && some.isDefined()
           ? Optional.of(new KraftBrokerAccess((BrokerServer) some.get()))
           : Optional.empty();
     } catch (ReflectiveOperationException e) {
-      throw moved(e);
+      throw KraftInternals.moved(e);
     }
   }
 
@@ -46,7 +46,7 @@ final class KraftBrokerAccess implements MetadataWait.BrokerMetadata {
       Object cache = BrokerServer.class.getMethod("metadataCache").invoke(broker);
       return (boolean) cache.getClass().getMethod(method, type).invoke(cache, about);
     } catch (ReflectiveOperationException e) {
-      throw moved(e);
+      throw KraftInternals.moved(e);
     }
   }
 
@@ -55,10 +55,22 @@ final class KraftBrokerAccess implements MetadataWait.BrokerMetadata {
   }
 
   void shutdown(Duration handover) {
-    broker.shutdown(handover);
-  }
-
-  private static IllegalStateException moved(ReflectiveOperationException e) {
-    return new IllegalStateException("this version of Kafka has another internal API: " + e, e);
+    if (KafkaRelease.isAtLeast(3, 8)) {
+      broker.shutdown(handover);
+      return;
+    }
+    try {
+      // These versions wait five minutes for the controller.
+      Object lifecycle = BrokerServer.class.getMethod("lifecycleManager").invoke(broker);
+      if (lifecycle != null) {
+        Future<?> unused =
+            ((CompletableFuture<?>)
+                    lifecycle.getClass().getMethod("controlledShutdownFuture").invoke(lifecycle))
+                .completeOnTimeout(null, handover.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw KraftInternals.moved(e);
+    }
+    broker.shutdown();
   }
 }

@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.Properties;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
-import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A KRaft node: a controller, a broker, or both, depending on its configuration. The code compiles
- * and runs with Kafka 3.9 and 4, since it uses no type that differs between them.
+ * A KRaft node: a controller, a broker, or both, depending on its configuration. What differs
+ * between the versions of Kafka is in {@link KraftInternals} and {@link KraftBrokerAccess}.
  */
 final class KraftNode implements HostedServer {
   /**
@@ -50,10 +49,12 @@ final class KraftNode implements HostedServer {
         .ifPresent(
             url -> System.setProperty("org.apache.kafka.sasl.oauthbearer.allowed.urls", url));
     format(settings);
-    KafkaRaftServer running = new KafkaRaftServer(KafkaConfig.fromProps(settings), Time.SYSTEM);
+    KafkaRaftServer running = KraftInternals.create(KafkaConfig.fromProps(settings));
     server = running;
     running.startup();
-    snapshots = TopicSnapshots.of(running);
+    if (KafkaRelease.isAtLeast(3, 5)) {
+      snapshots = TopicSnapshots.of(running);
+    }
     started.run();
     running.awaitShutdown();
   }
@@ -64,10 +65,26 @@ final class KraftNode implements HostedServer {
    */
   private void format(Properties settings) throws Exception {
     String folder = settings.getProperty("log.dirs");
+    String clusterId = Files.readString(config.resolveSibling(CLUSTER_ID)).strip();
+    if (!KafkaRelease.isAtLeast(3, 9)) {
+      // These versions have no formatter to call. Without a file bootstrap.checkpoint, they use
+      // their newest features.
+      Path file = Files.createDirectories(Path.of(folder)).resolve("meta.properties");
+      if (Files.notExists(file)) {
+        Files.writeString(
+            file,
+            "version=1\ncluster.id="
+                + clusterId
+                + "\nnode.id="
+                + settings.getProperty("node.id")
+                + "\n");
+      }
+      return;
+    }
     new Formatter()
         .setPrintStream(
             new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8))
-        .setClusterId(Files.readString(config.resolveSibling(CLUSTER_ID)).strip())
+        .setClusterId(clusterId)
         .setNodeId(Integer.parseInt(settings.getProperty("node.id")))
         .setDirectories(List.of(folder))
         .setMetadataLogDirectory(folder)
@@ -94,7 +111,10 @@ final class KraftNode implements HostedServer {
    */
   @Override
   public void flushData() {
-    Optional.ofNullable(snapshots).ifPresent(TopicSnapshots::flush);
+    TopicSnapshots writer = snapshots;
+    if (writer != null) {
+      writer.flush();
+    }
     broker().ifPresent(broker -> broker.shutdown(HANDOVER));
   }
 
@@ -106,7 +126,10 @@ final class KraftNode implements HostedServer {
   @Override
   public void discard() throws Exception {
     KafkaRaftServer running = Objects.requireNonNull(server, "not started");
-    Optional.ofNullable(snapshots).ifPresent(TopicSnapshots::close);
+    TopicSnapshots writer = snapshots;
+    if (writer != null) {
+      writer.close();
+    }
     broker().ifPresent(broker -> broker.shutdown(Duration.ZERO));
     KraftInternals.leaveQuorum(running);
     running.shutdown();

@@ -1,6 +1,7 @@
 package dev.slipway.it.kubernetes;
 
 import dev.slipway.bitnami.BitnamiRelease;
+import dev.slipway.testing.ChartStandIn;
 import dev.slipway.testing.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

@@ -12,9 +12,11 @@ import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.dsl.Slipway;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.testing.ApiServerExtension;
@@ -157,6 +159,27 @@ class SimulationTest {
       assertThat(simulation.logins).isEqualTo(logins + 1);
       target.deploy(spec).close();
       assertThat(simulation.kafka.passwords).containsEntry("user-7", password);
+    }
+  }
+
+  @Test
+  void listsClusterWithUnfinishedDeployment() {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      KubernetesTarget target = new Caller(simulation).target;
+      ClusterSpec spec = Layout.COMBINED.spec(simulation.namespace);
+      target.deploy(spec).close();
+      assertThat(target.clusters())
+          .contains(
+              new ManagedCluster(
+                  "shop", simulation.namespace, Optional.of(spec.kafka().version()), false));
+
+      ClusterSpec larger = Slipway.cluster(spec).kafka(4).build();
+      simulation.kubernetes.pending.add("shop-broker-3");
+      assertThatThrownBy(() -> target.readyWithin(Duration.ofSeconds(3)).deploy(larger))
+          .isInstanceOf(ProvisioningException.class);
+      assertThat(target.clusters(simulation.namespace))
+          .singleElement()
+          .matches(ManagedCluster::isUnfinished);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.KafkaSpec;
@@ -19,13 +20,17 @@ public final class VersionChecks {
   private static final Version OLDEST_PROVEN_ZOOKEEPER = new Version(3, 8, 0);
   private static final Version NEXT_LINE = new Version(3, 10, 0);
 
+  private static final String FROM_FOLDER =
+      "copy org.apache.kafka:kafka_2.13 of this version with its dependencies into a folder, and set slipway.servers or serversIn(...) to it; docs/embedded.md has the lines for Maven and Gradle";
+
   private VersionChecks() {}
 
   static void run(PlanningContext inputs, ProblemList problems) {
+    Version oldest = inputs.facts() instanceof LoopbackFacts ? KRAFT_FOR_ALL : OLDEST_PROVEN_KAFKA;
     if (inputs.controllers() > 0) {
-      withoutZooKeeper(inputs.spec().kafka().version(), problems);
+      withoutZooKeeper(inputs.spec().kafka().version(), oldest, problems);
     } else {
-      kafka(inputs.spec().kafka().version(), problems);
+      kafka(inputs.spec().kafka().version(), oldest, problems);
     }
     inputs.zookeeper().ifPresent(zookeeper -> zookeeper(zookeeper.version(), problems));
     List<BundledVersion> missing =
@@ -39,9 +44,13 @@ public final class VersionChecks {
           "kafka.version",
           inputs.spec().kafka().version(),
           String.join(" or ", facts.availableKafkaVersions()) + ", the versions of this target",
-          "use one of these versions, or deploy on Kubernetes");
+          "use one of these versions, or " + FROM_FOLDER);
     } else {
       missing.forEach(version -> notBundled(version, problems));
+    }
+    if (missing.isEmpty() && inputs.facts() instanceof LoopbackFacts facts) {
+      BrokerProtocol.of(facts.kafkaVersion())
+          .ifPresent(running -> OlderKafkaChecks.run(inputs, running, problems));
     }
   }
 
@@ -85,7 +94,7 @@ public final class VersionChecks {
     return versions;
   }
 
-  private static void kafka(String text, ProblemList problems) {
+  private static void kafka(String text, Version oldest, ProblemList problems) {
     Optional<Version> version = Version.of(text);
     if (version.isEmpty()) {
       return;
@@ -97,12 +106,12 @@ public final class VersionChecks {
           text,
           "< 4.0: Kafka 4.0 removed ZooKeeper (KIP-833)",
           "use version(\"" + KafkaSpec.DEFAULT_VERSION + "\"), or kraft(...)");
-    } else if (isUnproven(version.get(), OLDEST_PROVEN_KAFKA)) {
+    } else if (isUnproven(version.get(), oldest)) {
       unproven("kafka.version", text, "3.8 or 3.9", KafkaSpec.DEFAULT_VERSION, problems);
     }
   }
 
-  private static void withoutZooKeeper(String text, ProblemList problems) {
+  private static void withoutZooKeeper(String text, Version oldest, ProblemList problems) {
     Version.of(text)
         .ifPresent(
             version -> {
@@ -113,7 +122,7 @@ public final class VersionChecks {
                     text,
                     ">= 3.3: before, KRaft was not ready for production (KIP-833)",
                     "use version(\"" + KafkaSpec.DEFAULT_VERSION + "\"), or zookeeper(...)");
-              } else if (version.compareTo(OLDEST_PROVEN_KAFKA) < 0) {
+              } else if (version.compareTo(oldest) < 0) {
                 unproven(
                     "kafka.version", text, "3.8 or later", KafkaSpec.DEFAULT_VERSION, problems);
               }
@@ -149,12 +158,12 @@ public final class VersionChecks {
         version.place,
         version.specified,
         version.there + ", the version of this target",
-        version.place.equals("kafka.version") && KafkaSpec.isSinceFour(version.specified)
-            ? KafkaSpec.isSinceFour(version.there)
-                ? "use the version " + version.there + ", or deploy on Kubernetes"
-                : "add the artifact dev.slipway:slipway-kafka-server-4.3 for 4.3.1, leave the version"
-                    + " out, or deploy on Kubernetes"
-            : "leave the version out, or deploy on Kubernetes");
+        !version.place.equals("kafka.version")
+            ? "leave the version out, or deploy on Kubernetes"
+            : KafkaSpec.isSinceFour(version.specified) && !KafkaSpec.isSinceFour(version.there)
+                ? "add the artifact dev.slipway:slipway-kafka-server-4.3 for 4.3.1, or "
+                    + FROM_FOLDER
+                : "use the version " + version.there + ", or " + FROM_FOLDER);
   }
 
   /** A specified version, and the one that the target runs. */

@@ -33,7 +33,7 @@ public final class ClientLibrary {
   }
 
   /** Reads the version from the jar. Kafka's class for this is in another package from 4.4 on. */
-  private static String version() {
+  public static String version() {
     Properties properties = new Properties();
     try (InputStream file =
         DescribeTopicsResult.class.getResourceAsStream("/kafka/kafka-version.properties")) {

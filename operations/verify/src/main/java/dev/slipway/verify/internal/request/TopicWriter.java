@@ -2,6 +2,7 @@ package dev.slipway.verify.internal.request;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,12 +38,18 @@ final class BundleCache {
 
   private final Path folder;
   private final BundleDescriptor bundle;
-  private final ClassLoader loader;
+  private final Source source;
 
-  BundleCache(Path cache, BundleDescriptor bundle, ClassLoader loader) {
+  /** The origin of the files. */
+  interface Source {
+    /** Opens a resource; null if it is missing. */
+    @Nullable InputStream open(String resource) throws IOException;
+  }
+
+  BundleCache(Path cache, BundleDescriptor bundle, Source source) {
     this.folder = cache.toAbsolutePath().resolve(bundle.digest());
     this.bundle = bundle;
-    this.loader = loader;
+    this.source = source;
   }
 
   Path folder() {
@@ -124,7 +131,7 @@ final class BundleCache {
     // This is no temporary file of the JDK, since only its owner could read it. The cache of a
     // container image is filled by root and read by others.
     Path part = folder.resolve(entry.name() + "." + UUID.randomUUID() + ownPartSuffix());
-    try (InputStream in = loader.getResourceAsStream(resource)) {
+    try (InputStream in = source.open(resource)) {
       if (in == null) {
         throw new IOException(resource + ": is in the index but not on the class path");
       }

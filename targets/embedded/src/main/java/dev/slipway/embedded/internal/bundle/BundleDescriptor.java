@@ -84,7 +84,7 @@ record BundleDescriptor(
     return List.copyOf(versions);
   }
 
-  private static String chosen(String version, Set<String> there) {
+  static String chosen(String version, Set<String> there) {
     if (there.contains(version)) {
       return version;
     }

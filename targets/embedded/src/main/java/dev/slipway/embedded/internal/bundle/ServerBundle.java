@@ -88,14 +88,14 @@ public record ServerBundle(
 
   static ServerBundle unpack(
       ClassLoader loader, String version, Optional<Path> cache, UserTempFolder fallback) {
-    return unpack(loader, described(loader, version), cache, fallback);
+    return unpack(loader::getResourceAsStream, described(loader, version), cache, fallback);
   }
 
   /** Unpacks the jars of a server beside a cluster, whose descriptor has the name of this class. */
   public static ServerBundle unpackBeside(Class<?> owner) {
     try {
       return unpack(
-          owner.getClassLoader(),
+          owner.getClassLoader()::getResourceAsStream,
           BundleDescriptor.read(
               Optional.ofNullable(
                       owner.getResource(
@@ -111,12 +111,15 @@ public record ServerBundle(
     }
   }
 
-  private static ServerBundle unpack(
-      ClassLoader loader, BundleDescriptor bundle, Optional<Path> cache, UserTempFolder fallback) {
+  static ServerBundle unpack(
+      BundleCache.Source source,
+      BundleDescriptor bundle,
+      Optional<Path> cache,
+      UserTempFolder fallback) {
     IOException refused = null;
     if (cache.isPresent()) {
       try {
-        return of(bundle, filled(bundle, loader, cache.get()));
+        return of(bundle, filled(bundle, source, cache.get()));
       } catch (IOException e) {
         LOG.warn(
             "Cannot unpack the server jars to {} ({}): using the temporary folder; cacheIn(...) sets"
@@ -127,7 +130,7 @@ public record ServerBundle(
       }
     }
     try {
-      return of(bundle, filled(bundle, loader, fallback.create().resolve("servers")));
+      return of(bundle, filled(bundle, source, fallback.create().resolve("servers")));
     } catch (IOException e) {
       String others =
           refused == null
@@ -143,9 +146,9 @@ public record ServerBundle(
     }
   }
 
-  private static Path filled(BundleDescriptor bundle, ClassLoader loader, Path folder)
+  private static Path filled(BundleDescriptor bundle, BundleCache.Source source, Path folder)
       throws IOException {
-    BundleCache cache = new BundleCache(folder, bundle, loader);
+    BundleCache cache = new BundleCache(folder, bundle, source);
     cache.fill();
     return cache.folder();
   }

@@ -30,11 +30,16 @@ public final class BrokerProxy implements BrokerNetwork, AutoCloseable {
    * Listens at the port that the broker advertises, and connects clients to the one that it binds.
    */
   public void listen(int advertised, int bound) throws IOException {
+    listen(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), advertised, bound);
+  }
+
+  /** Forwards a port of any address of this machine to a port of the loopback address. */
+  void listen(InetAddress address, int advertised, int bound) throws IOException {
     InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     ServerSocket listener = new ServerSocket();
     listeners.add(listener);
     listener.setReuseAddress(true);
-    listener.bind(new InetSocketAddress(loopback, advertised));
+    listener.bind(new InetSocketAddress(address, advertised));
     ProxyConnection.start(broker, () -> accept(listener, new InetSocketAddress(loopback, bound)));
   }
 

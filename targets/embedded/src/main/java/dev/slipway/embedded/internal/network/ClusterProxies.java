@@ -2,9 +2,13 @@ package dev.slipway.embedded.internal.network;
 
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.PlannedSetting;
 import dev.slipway.core.target.BrokerNetwork;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,6 +22,8 @@ import java.util.regex.Pattern;
 public final class ClusterProxies implements AutoCloseable {
   private final Map<Integer, BrokerProxy> proxies = new TreeMap<>();
   private final Map<Integer, Integer> boundPorts = new TreeMap<>();
+  private final Map<Integer, Endpoint> ofContainers = new TreeMap<>();
+  private final BrokerProxy forContainers = new BrokerProxy("containers");
 
   /** Starts a proxy for each broker. */
   public void open(ClusterPlan plan, IntSupplier freePorts) throws IOException {
@@ -41,7 +47,7 @@ public final class ClusterProxies implements AutoCloseable {
   }
 
   /** Returns a value of the setting {@code listeners} with the ports that the broker binds. */
-  public String bound(String listeners) {
+  private String bound(String listeners) {
     return Pattern.compile("(?<=:)\\d+(?=,|$)")
         .matcher(listeners)
         .replaceAll(
@@ -51,8 +57,50 @@ public final class ClusterProxies implements AutoCloseable {
                     .toString());
   }
 
+  /**
+   * Chooses a port of each broker for containers, and forwards it from a further address if one is
+   * given.
+   */
+  public void openForContainers(ContainerAccess access, ClusterPlan plan, IntSupplier freePorts)
+      throws IOException {
+    for (BrokerPlan broker : plan.brokers()) {
+      int port = freePorts.getAsInt();
+      ofContainers.put(broker.id(), new Endpoint(access.host(), port));
+      Optional<InetAddress> address =
+          access.address().filter(given -> !given.getHostAddress().equals("127.0.0.1"));
+      if (address.isPresent()) {
+        forContainers.listen(address.get(), port, port);
+      }
+    }
+  }
+
+  /** Returns the addresses that the brokers advertise to containers. */
+  public List<Endpoint> ofContainers() {
+    return List.copyOf(ofContainers.values());
+  }
+
+  /**
+   * Returns the value of a broker's setting, with the ports behind proxies and the listener for
+   * containers.
+   */
+  public String settings(BrokerPlan broker, PlannedSetting setting) {
+    Optional<Endpoint> containers = Optional.ofNullable(ofContainers.get(broker.id()));
+    String listener = "," + ContainerAccess.LISTENER;
+    return switch (setting.key()) {
+      case "listeners" ->
+          bound(setting.value())
+              + containers.map(one -> listener + "://127.0.0.1:" + one.port()).orElse("");
+      case "advertised.listeners" ->
+          setting.value() + containers.map(one -> listener + "://" + one).orElse("");
+      case "listener.security.protocol.map" ->
+          setting.value() + containers.map(one -> listener + ":PLAINTEXT").orElse("");
+      default -> setting.value();
+    };
+  }
+
   @Override
   public void close() {
     proxies.values().forEach(BrokerProxy::close);
+    forContainers.close();
   }
 }

@@ -161,7 +161,7 @@ class ServerBundleTest {
             found.folder(),
             List.of(new BundleDescriptor.Entry(first.name(), first.size(), first.crc32() ^ 1)));
 
-    assertThatThrownBy(() -> new BundleCache(cache, other, LOADER).fill())
+    assertThatThrownBy(() -> new BundleCache(cache, other, LOADER::getResourceAsStream).fill())
         .isInstanceOf(IOException.class)
         .hasMessageContaining(
             "%s: CRC-32 %08x (expected: %08x)"

@@ -21,6 +21,8 @@ import dev.slipway.kubernetes.internal.preflight.TerminatingObjects;
 import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.review.StepRisks;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -37,6 +39,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -59,6 +62,8 @@ public final class ClusterDeployer {
 
   /** The approval that the changes must have, until the first one is made. */
   private Optional<String> approval;
+
+  private boolean isUnfinished;
 
   private ClusterDeployer(DeployContext context, Optional<String> approval) {
     this.approval = approval;
@@ -136,6 +141,9 @@ public final class ClusterDeployer {
         boolean complete = reconcile(stage, state, access);
         if (complete && stage.isLast() && !hasOtherAddresses(access.plan())) {
           new UnfinishedMarker(context.client(), stage.plan()).clear();
+          if (isUnfinished) {
+            markUnfinished(stage, false);
+          }
           UnresolvedNames.report(access.plan(), context.requests(), context.tracker());
           return access;
         }
@@ -210,6 +218,7 @@ public final class ClusterDeployer {
         }
         approval = Optional.empty();
         new UnfinishedMarker(context.client(), stage.plan()).set();
+        markUnfinished(stage, true);
         DeploymentSteps.run(rollout);
         finishStage(rollout.difference());
         return true;
@@ -230,12 +239,19 @@ public final class ClusterDeployer {
               .inNamespace(spec.namespaces().kafka())
               .withName(OwnerObject.name(spec.name()))
               .get();
+      isUnfinished = state != null && !AnnotationKey.UNFINISHED.of(state).isEmpty();
       return state == null ? "" : state.getMetadata().getResourceVersion();
     } catch (KubernetesClientException e) {
       // The check of permissions reports all that are missing.
       FactsReader.requireForbidden(e);
       return "";
     }
+  }
+
+  private void markUnfinished(DesiredState stage, boolean unfinished) {
+    isUnfinished = unfinished;
+    new DeploymentAnnotations(context.target(), stage.plan())
+        .write(AnnotationKey.UNFINISHED, unfinished ? Set.of("true") : Set.of());
   }
 
   private void finishStage(Difference difference) {

@@ -97,6 +97,8 @@ public final class DeploymentAnnotations {
 
     /** The principals of users that a specification has had, and whose ACLs may still exist. */
     PRINCIPALS("slipway.dev/principals"),
+    /** A marker that a deployment has begun its changes, and hasn't completed them. */
+    UNFINISHED("slipway.dev/unfinished"),
     /** The keyed digests of the passwords that Kafka has accepted. */
     PASSWORDS("slipway.dev/accepted-passwords"),
     /** The version of Kafka whose features the cluster uses, such as {@code 4.3}. */

@@ -89,6 +89,10 @@ final class ApplyConfiguration implements DeploymentStep {
     }
     ZooKeeperResizer.begin(plan.spec(), deployed, notes);
     context.applier().apply(difference.of(Kind.OBJECTS));
+    if (deployed.isEmpty()) {
+      // The state of a new cluster didn't exist when the deployment began.
+      notes.write(AnnotationKey.UNFINISHED, Set.of("true"));
+    }
     NodeRacks.of(context.target(), plan).ifPresent(NodeRacks::update);
     for (WorkloadPlan nodes : DataValidation.of(plan)) {
       FirstStarts.exempt(nodes, difference.observed())

@@ -8,6 +8,7 @@ import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Until;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ class LateBrokerTest {
       before.allTopicNames().get();
       AtomicInteger late = new AtomicInteger();
       ReplicaAdmin replicas =
-          new KafkaReplicaAdmin(answeringFirst(late, "describeTopics", before, admin));
+          new KafkaReplicaAdmin(
+              KafkaRequests.of(answeringFirst(late, "describeTopics", before, admin)));
       PartitionReplicas there = new PartitionReplicas("moved", 0, List.of(1), 0);
 
       replicas.place(List.of(there), Until.LIMIT, left -> {});

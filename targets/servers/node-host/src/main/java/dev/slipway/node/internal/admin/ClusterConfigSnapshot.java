@@ -38,18 +38,26 @@ final class ClusterConfigSnapshot {
                 .await(kafka.admin().describeClientQuotas(ClientQuotaFilter.all()).entities())
                 .entrySet()));
     traits.put(
-        "users", sorted(kafka.await(kafka.admin().describeUserScramCredentials().all()).values()));
+        "users",
+        unlessRefused(
+            UnsupportedVersionException.class,
+            kafka.response(
+                kafka.admin().describeUserScramCredentials().all().thenApply(Map::values))));
     traits.put(
         "ACLs",
         unlessRefused(
             SecurityDisabledException.class,
             kafka.response(kafka.admin().describeAcls(AclBindingFilter.ANY).values())));
-    // Metrics subscriptions (KIP-714) exist in KRaft clusters only.
-    traits.put(
-        "metrics subscriptions",
-        unlessRefused(
-            UnsupportedVersionException.class,
-            kafka.response(kafka.admin().listClientMetricsResources().all())));
+    try {
+      // Metrics subscriptions (KIP-714) exist in KRaft clusters only.
+      traits.put(
+          "metrics subscriptions",
+          unlessRefused(
+              UnsupportedVersionException.class,
+              kafka.response(kafka.admin().listClientMetricsResources().all())));
+    } catch (LinkageError before37) {
+      traits.put("metrics subscriptions", "none");
+    }
     traits.put(
         "features",
         sorted(

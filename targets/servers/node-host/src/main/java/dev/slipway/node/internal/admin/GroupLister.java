@@ -38,11 +38,19 @@ final class GroupLister {
     Map<String, String> groups = new TreeMap<>();
     for (Object group : (Collection<?>) kafka.await((KafkaFuture<?>) future)) {
       Class<?> listing = group.getClass();
-      Optional<?> type = (Optional<?>) listing.getMethod("type").invoke(group);
+      Optional<?> type = type(group);
       groups.put(
           (String) listing.getMethod("groupId").invoke(group),
           type.map(Object::toString).orElse(""));
     }
     return groups;
+  }
+
+  private static Optional<?> type(Object group) throws ReflectiveOperationException {
+    try {
+      return (Optional<?>) group.getClass().getMethod("type").invoke(group);
+    } catch (NoSuchMethodException before38) {
+      return Optional.empty();
+    }
   }
 }

@@ -1,0 +1,73 @@
+package dev.slipway.core.planning.internal.check;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.planning.internal.input.PlanningContext;
+import dev.slipway.core.planning.internal.input.ProblemList;
+import dev.slipway.core.problem.ProblemCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Refuses what the version of an embedded cluster lacks, and names the first version that has it.
+ */
+final class OlderKafkaChecks {
+  private static final String TABLE = "/dev/slipway/core/settings/first-versions.tsv";
+
+  /** The versions whose settings have complete catalogs, which other checks use. */
+  private static final Set<BrokerProtocol> CATALOGUED =
+      Set.of(new BrokerProtocol(3, 9), new BrokerProtocol(4, 3));
+
+  private OlderKafkaChecks() {}
+
+  static void run(PlanningContext inputs, BrokerProtocol running, ProblemList problems) {
+    if (CATALOGUED.contains(running)) {
+      return;
+    }
+    ClusterSpec spec = inputs.spec();
+    BiConsumer<String, String> require =
+        (place, first) -> {
+          if (running.compareTo(BrokerProtocol.of(first).orElseThrow()) < 0) {
+            problems.error(
+                ProblemCode.TARGET_VERSION,
+                place,
+                "with Kafka " + spec.kafka().version(),
+                "Kafka " + first + " or later, the first version that has it",
+                "leave it out, or use a later version");
+          }
+        };
+    if (spec.security().isPresent() && inputs.controllers() > 0) {
+      // Users have SCRAM credentials, which controllers store since KIP-900.
+      require.accept("security", "3.5");
+    }
+    for (String line : table()) {
+      String[] row = line.split("\t", -1);
+      if (row[0].equals("broker") && spec.kafka().settings().containsKey(row[1])) {
+        require.accept("kafka.settings[" + row[1] + "]", row[2]);
+      }
+      if (row[0].equals("topic")) {
+        spec.kafka().topics().stream()
+            .filter(topic -> topic.settings().containsKey(row[1]))
+            .forEach(
+                topic ->
+                    require.accept(
+                        "kafka.topics[" + topic.name() + "].settings[" + row[1] + "]", row[2]));
+      }
+    }
+  }
+
+  private static List<String> table() {
+    try (InputStream file =
+        Objects.requireNonNull(OlderKafkaChecks.class.getResourceAsStream(TABLE), TABLE)) {
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(TABLE + ": can't be read", e);
+    }
+  }
+}

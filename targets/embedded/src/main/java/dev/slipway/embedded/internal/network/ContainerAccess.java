@@ -1,0 +1,48 @@
+package dev.slipway.embedded.internal.network;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.PrintableText;
+import java.net.InetAddress;
+import java.util.Optional;
+
+/**
+ * A listener for clients in containers.
+ *
+ * @param host the name or address at which containers reach this machine
+ * @param address the address of this machine at which the ports are opened too, if any
+ */
+public record ContainerAccess(String host, Optional<InetAddress> address) {
+  static final String LISTENER = "CONTAINERS";
+
+  public ContainerAccess {
+    if (!host.matches("[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?")) {
+      throw new IllegalArgumentException(
+          "host of containers: '"
+              + PrintableText.of(host)
+              + "' (expected: a name or an IPv4 address without a port, such as host.docker.internal)");
+    }
+    if (address.filter(InetAddress::isAnyLocalAddress).isPresent()) {
+      throw new IllegalArgumentException(
+          "address for containers: "
+              + address.get().getHostAddress()
+              + " (expected: that of one interface, such as Docker's bridge 172.17.0.1)");
+    }
+  }
+
+  /** Refuses a cluster whose clients have to log in, since this listener has no authentication. */
+  public void requirePossible(ClusterSpec spec) {
+    if (spec.security().isPresent() || spec.kafka().sasl().isPresent()) {
+      throw new IllegalArgumentException(
+          "reachableFromContainers: cluster "
+              + spec.name()
+              + " is secured (expected: no security, since this listener has neither TLS nor logins)");
+    }
+    if (spec.listeners().stream()
+        .anyMatch(listener -> listener.name().equalsIgnoreCase(LISTENER))) {
+      throw new IllegalArgumentException(
+          "reachableFromContainers: cluster "
+              + spec.name()
+              + " has a listener containers (expected: another name)");
+    }
+  }
+}

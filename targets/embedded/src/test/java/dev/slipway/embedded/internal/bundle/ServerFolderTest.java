@@ -1,0 +1,89 @@
+package dev.slipway.embedded.internal.bundle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerFolderTest {
+  @TempDir Path folder;
+
+  private static Path fill(Path folder, String version, String... more) throws IOException {
+    Files.createDirectories(folder);
+    for (String artifact :
+        List.of("_2.13", "-clients", "-metadata", "-raft", "-server-common", "-storage")) {
+      Files.createFile(folder.resolve("kafka" + artifact + "-" + version + ".jar"));
+    }
+    for (String jar :
+        Stream.concat(Stream.of("scala-library-2.13.8", "metrics-core-2.2.0"), Stream.of(more))
+            .toList()) {
+      Files.createFile(folder.resolve(jar + ".jar"));
+    }
+    return folder;
+  }
+
+  private void assertRefused(String reason) {
+    assertThatThrownBy(() -> ServerFolder.read(folder))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll(folder.toString(), reason, "fix: ");
+  }
+
+  @Test
+  void findsDistributionsAndCopiedDependencies() throws IOException {
+    fill(folder.resolve("3.7.2"), "3.7.2", "slf4j-reload4j-1.7.36", "zookeeper-3.8.4");
+    fill(folder.resolve("kafka_2.13-4.1.0/libs"), "4.1.0", "connect-api-4.1.0");
+
+    assertThat(ServerFolder.read(folder))
+        .extracting(ServerFolder::version)
+        .containsExactly("3.7.2", "4.1.0");
+    assertThat(ServerFolder.read(folder)).allSatisfy(one -> assertThat(one.jars()).hasSize(8));
+    assertThat(ServerFolder.read(folder.resolve("kafka_2.13-4.1.0"))).hasSize(1);
+    assertThat(ServerCatalog.of(List.of(folder)).kafkaVersions())
+        .contains("3.7.2", "3.9.2", "4.1.0");
+    assertThat(ServerCatalog.of(List.of(folder)).versions("3.7.0").kafka()).isEqualTo("3.7.2");
+  }
+
+  @Test
+  void refusesEmptyFolder() {
+    assertRefused("no jars");
+  }
+
+  @Test
+  void refusesMixedVersions() throws IOException {
+    fill(folder, "3.7.2", "kafka-clients-3.9.2");
+    assertRefused("jars of Kafka 3.7.2 and 3.9.2");
+  }
+
+  @Test
+  void refusesMissingJars() throws IOException {
+    Files.delete(fill(folder, "3.7.2").resolve("kafka-raft-3.7.2.jar"));
+    assertRefused("without kafka-raft-*.jar");
+  }
+
+  @Test
+  void refusesOldKafka() throws IOException {
+    fill(folder, "3.2.3");
+    assertRefused("expected: 3.3 or later");
+  }
+
+  @Test
+  void refusesServerForLaterJava() throws IOException {
+    try (ZipOutputStream jar =
+        new ZipOutputStream(
+            Files.newOutputStream(fill(folder, "9.0.0").resolve("kafka_2.13-9.0.0.jar")))) {
+      jar.putNextEntry(new ZipEntry("kafka/Kafka.class"));
+      jar.write(new byte[] {0, 0, 0, 0, 0, 0, 0, 104});
+    }
+
+    assertThatThrownBy(ServerFolder.read(folder).get(0)::requireJava)
+        .hasMessageContaining("Java 60 or later for Kafka 9.0.0");
+  }
+}

@@ -1,0 +1,243 @@
+package dev.slipway.it.embedded;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.target.Deployment;
+import dev.slipway.embedded.EmbeddedDeployment;
+import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Clients;
+import dev.slipway.testing.Maven;
+import dev.slipway.testing.Repeat;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs versions of Kafka whose jars Maven has copied into a folder. */
+@Tag("thorough")
+class KafkaVersionsTest {
+  private static final Path SERVERS = Path.of("target", "kafka-servers").toAbsolutePath();
+
+  /** Returns a target that has a version, after copying its jars once. */
+  private static synchronized EmbeddedTarget with(String version) throws Exception {
+    Path folder = SERVERS.resolve(version);
+    if (Files.notExists(folder)) {
+      Path work =
+          Files.createDirectories(SERVERS.resolveSibling("kafka-servers-work").resolve(version));
+      Path log = work.resolve("build.log");
+      Path pom =
+          Files.writeString(
+              work.resolve("pom.xml"),
+              """
+          <project>
+            <modelVersion>4.0.0</modelVersion>
+            <groupId>test</groupId><artifactId>servers</artifactId><version>1</version>
+            <dependencies>
+              <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>%s</version></dependency>
+            </dependencies>
+          </project>
+          """
+                  .formatted(version));
+      Process maven =
+          new ProcessBuilder(
+                  Maven.program(),
+                  "-B",
+                  "-f",
+                  pom.toString(),
+                  "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies")
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile())
+              .start();
+      assertThat(maven.waitFor()).as(Files.readString(log)).isZero();
+      Files.createDirectories(SERVERS);
+      Files.move(work.resolve("target/dependency"), folder);
+    }
+    return EmbeddedTarget.create().serversIn(folder).defaultKafkaVersion(version).withoutArchive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.3.2, ZOOKEEPER", "3.3.2, BROKERS", "4.4.0, BROKERS"})
+  void runsOldestAndNewestVersion(String version, MetadataMode mode) throws Exception {
+    try (EmbeddedDeployment kafka =
+        with(version)
+            .deploy(
+                mode.begin("versions", 1)
+                    .kafka(brokers -> brokers.brokers(3).topic("orders"))
+                    .build())) {
+      assertThat(kafka.spec().kafka().version()).isEqualTo(version);
+      assertThat(kafka.plan().warnings()).isEmpty();
+      commit(kafka, "first");
+      kafka.broker(1).restart();
+      commit(kafka, "second");
+
+      assertThat(Clients.read(kafka.bootstrapServers(), "orders", 2)).hasSize(2);
+      kafka.verify().orThrow();
+    }
+  }
+
+  @Repeat
+  @ParameterizedTest
+  @CsvSource({
+    "3.4.1, ZOOKEEPER",
+    "3.4.1, BROKERS",
+    "3.5.2, ZOOKEEPER",
+    "3.5.2, BROKERS",
+    "3.6.2, ZOOKEEPER",
+    "3.6.2, BROKERS",
+    "3.7.2, ZOOKEEPER",
+    "3.7.2, BROKERS",
+    "3.8.1, ZOOKEEPER",
+    "3.8.1, BROKERS",
+    "4.0.2, BROKERS",
+    "4.1.2, BROKERS",
+    "4.2.2, BROKERS"
+  })
+  void runsEachMinorVersion(String version, MetadataMode mode) throws Exception {
+    runsOldestAndNewestVersion(version, mode);
+  }
+
+  private static void commit(Deployment kafka, String value) throws Exception {
+    Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
+    settings.put("transactional.id", "writer");
+    try (KafkaProducer<String, String> producer =
+        Clients.producer(kafka.bootstrapServers(), settings)) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("orders", value)).get();
+      producer.commitTransaction();
+    }
+  }
+
+  @Test
+  @Repeat
+  void upgradesDataFolder(@TempDir Path data) throws Exception {
+    ClusterSpec spec =
+        cluster("upgraded").kraft().kafka(brokers -> brokers.brokers(1).topic("orders")).build();
+    try (EmbeddedDeployment old = with("3.3.2").dataIn(data).deploy(spec)) {
+      commit(old, "first");
+    }
+    try (EmbeddedDeployment upgraded = with("4.4.0").dataIn(data).deploy(spec)) {
+      assertThat(Clients.read(upgraded.bootstrapServers(), "orders", 1)).hasSize(1);
+      upgraded.verify().orThrow();
+    }
+  }
+
+  @Repeat
+  @ParameterizedTest
+  @CsvSource({"3.3.2, ZOOKEEPER", "3.5.2, BROKERS", "4.4.0, BROKERS"})
+  void securesCluster(String version, MetadataMode mode) throws Exception {
+    try (EmbeddedDeployment kafka =
+        with(version)
+            .deploy(
+                mode.begin("secured", 1)
+                    .kafka(1)
+                    .secured(
+                        security ->
+                            security
+                                .listener("client", Authentication.SCRAM_SHA_512)
+                                .user("billing", user -> user.produce("orders")))
+                    .build())) {
+      assertThat(kafka.verify().orThrow().results())
+          .extracting(ProbeResult::probe)
+          .contains("passwords");
+    }
+  }
+
+  @Test
+  @Repeat
+  void reusesClusterAndArchive() throws Exception {
+    ClusterSpec spec = cluster("old-reused").kraft().kafka(1).build();
+    EmbeddedTarget target = with("3.3.2").reused(Duration.ofSeconds(20));
+    String address;
+    try (EmbeddedDeployment first = target.deploy(spec)) {
+      address = first.bootstrapServers();
+      commit(first, "removed");
+    }
+    try (EmbeddedDeployment second = target.deploy(spec)) {
+      assertThat(second.bootstrapServers()).isEqualTo(address);
+    }
+    assertThat(target.prepareArchive()).isRegularFile();
+  }
+
+  @Test
+  void refusesWhatVersionLacks() throws Exception {
+    EmbeddedTarget target = with("3.3.2");
+    ClusterSpec spec =
+        cluster("lacking")
+            .kraft()
+            .kafka(
+                brokers ->
+                    brokers
+                        .brokers(1)
+                        .setting("producer.id.expiration.ms", "60000")
+                        .topic("orders", topic -> topic.setting("compression.zstd.level", "5")))
+            .secured()
+            .build();
+
+    assertThatThrownBy(() -> target.deploy(spec))
+        .isInstanceOfSatisfying(
+            InvalidPlanException.class,
+            e ->
+                assertThat(e.problems())
+                    .filteredOn(problem -> problem.code() == ProblemCode.TARGET_VERSION)
+                    .extracting(problem -> problem.expectation().substring(0, 9))
+                    .containsExactlyInAnyOrder("Kafka 3.4", "Kafka 3.5", "Kafka 3.8"));
+  }
+
+  /** Compares the table of first versions with the settings of the servers. */
+  @Repeat
+  @ParameterizedTest
+  @ValueSource(strings = {"3.4.1", "3.5.2", "3.6.2", "3.7.2", "3.8.1", "4.0.2", "4.1.2", "4.2.2"})
+  void knowsFirstVersionsOfSettings(String version) throws Exception {
+    EmbeddedTarget unused = with(version);
+    List<URL> jars = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(SERVERS.resolve(version))) {
+      for (Path jar : files) {
+        jars.add(jar.toUri().toURL());
+      }
+    }
+    try (URLClassLoader loader =
+        new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+      Set<String> names =
+          Set.copyOf(
+              List.of(
+                  String.valueOf(
+                          loader
+                              .loadClass("kafka.server.KafkaConfig")
+                              .getMethod("configNames")
+                              .invoke(null))
+                      .split("[(), ]+", -1)));
+      for (String line :
+          Files.readAllLines(
+              Path.of(
+                  "../../core/src/main/resources/dev/slipway/core/settings/first-versions.tsv"))) {
+        String[] row = line.split("\t", -1);
+        if (row[0].equals("broker") && row[2].compareTo(version.substring(0, 3)) >= 0) {
+          assertThat(names.contains(row[1])).as(line).isEqualTo(version.startsWith(row[2]));
+        }
+      }
+    }
+  }
+}
