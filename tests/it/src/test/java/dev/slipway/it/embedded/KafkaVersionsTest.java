@@ -220,15 +220,7 @@ class KafkaVersionsTest {
     }
     try (URLClassLoader loader =
         new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      Set<String> names =
-          Set.copyOf(
-              List.of(
-                  String.valueOf(
-                          loader
-                              .loadClass("kafka.server.KafkaConfig")
-                              .getMethod("configNames")
-                              .invoke(null))
-                      .split("[(), ]+", -1)));
+      Set<String> names = settingNames(loader);
       for (String line :
           Files.readAllLines(
               Path.of(
@@ -238,6 +230,18 @@ class KafkaVersionsTest {
           assertThat(names.contains(row[1])).as(line).isEqualTo(version.startsWith(row[2]));
         }
       }
+    }
+  }
+
+  private static Set<String> settingNames(ClassLoader loader) throws ReflectiveOperationException {
+    ClassLoader own = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(loader);
+    try {
+      Object names =
+          loader.loadClass("kafka.server.KafkaConfig").getMethod("configNames").invoke(null);
+      return Set.copyOf(List.of(String.valueOf(names).split("[(), ]+", -1)));
+    } finally {
+      Thread.currentThread().setContextClassLoader(own);
     }
   }
 }
