@@ -58,6 +58,6 @@ class EmbeddedFixesTest {
                 "kafka.version",
                 "3.7.2",
                 "3.9.2 or 4.3.1, the versions of this target",
-                "use one of these versions, or copy org.apache.kafka:kafka_2.13 of this version with its dependencies into a folder, and set slipway.servers or serversIn(...) to it; docs/embedded.md has the lines for Maven and Gradle"));
+                "use one of these versions, or run mvn dependency:copy-dependencies -DoutputDirectory=kafka in a project that depends only on org.apache.kafka:kafka_2.13 of this version, and set slipway.servers or serversIn(...) to that folder"));
   }
 }

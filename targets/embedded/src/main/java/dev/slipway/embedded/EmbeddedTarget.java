@@ -33,6 +33,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -133,7 +134,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   public EmbeddedTarget defaultKafkaVersion(String version) {
     if (!version.matches("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}")) {
       throw new IllegalArgumentException(
-          "default version of Kafka: '"
+          "defaultKafkaVersion or slipway.kafka-version: '"
               + PrintableText.of(version)
               + "' (expected: three numbers, such as 3.7.2)");
     }
@@ -164,7 +165,11 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   @CheckReturnValue
   public EmbeddedTarget reachableFromContainers(String host, InetAddress address) {
     return with(
-        draft -> draft.containers = Optional.of(new ContainerAccess(host, Optional.of(address))));
+        draft ->
+            draft.containers =
+                Optional.of(
+                    new ContainerAccess(
+                        host, Optional.of(Objects.requireNonNull(address, "address")))));
   }
 
   /**

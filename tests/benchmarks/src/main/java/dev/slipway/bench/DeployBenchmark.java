@@ -38,6 +38,7 @@ public final class DeployBenchmark {
   private static final String ARCHIVE = "-XX:SharedArchiveFile=/opt/kafka/kafka.jsa";
   private static final String NAME = "bench";
 
+  private final List<Double> diffs = new ArrayList<>();
   private final AtomicInteger requests = new AtomicInteger();
   private final KubernetesClient client =
       TestCluster.clientBuilder()
@@ -106,6 +107,7 @@ public final class DeployBenchmark {
     row("deploy", deploys);
     row("deploy until verified (a)", verified);
     row("deploy again", again);
+    row("kubectl diff", diffs);
     row("kubectl apply until ready (b)", applies);
     row("the same without the class-data archive", appliesWithout);
     row("processor time of the brokers until ready (c)", processor);
@@ -139,6 +141,9 @@ public final class DeployBenchmark {
     awaitPods();
     seconds.add(secondsSince(begin));
     processor.add(brokers.stream().mapToDouble(CompletableFuture::join).sum());
+    long beginDiff = System.nanoTime();
+    kubectl("diff", "--server-side", "-f", manifests.toString());
+    diffs.add(secondsSince(beginDiff));
     remove();
   }
 

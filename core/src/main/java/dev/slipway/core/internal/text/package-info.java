@@ -6,6 +6,7 @@
       "dev.slipway.bitnami.*",
       "dev.slipway.embedded.*",
       "dev.slipway.kubernetes.*",
+      "dev.slipway.node.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.verify.*"
     })

@@ -112,6 +112,10 @@ public final class Twin {
    * version, or else of any.
    */
   private static String version(ClusterSpec original) {
+    String ofRun = Configuration.ofProcess().value(ConfigurationProperty.KAFKA_VERSION);
+    if (!ofRun.isEmpty()) {
+      return ofRun;
+    }
     List<String> versions = new ArrayList<>();
     try {
       for (URL descriptor : Collections.list(Twin.class.getClassLoader().getResources(SERVERS))) {

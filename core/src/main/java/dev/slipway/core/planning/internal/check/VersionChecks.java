@@ -21,7 +21,7 @@ public final class VersionChecks {
   private static final Version NEXT_LINE = new Version(3, 10, 0);
 
   private static final String FROM_FOLDER =
-      "copy org.apache.kafka:kafka_2.13 of this version with its dependencies into a folder, and set slipway.servers or serversIn(...) to it; docs/embedded.md has the lines for Maven and Gradle";
+      "run mvn dependency:copy-dependencies -DoutputDirectory=kafka in a project that depends only on org.apache.kafka:kafka_2.13 of this version, and set slipway.servers or serversIn(...) to that folder";
 
   private VersionChecks() {}
 

@@ -3,6 +3,7 @@ package dev.slipway.verify.internal.admin;
 import static dev.slipway.verify.internal.request.TopicReader.ids;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.verify.internal.request.KafkaRequests;
@@ -66,7 +67,14 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
   public List<PartitionReplicas> partitions() {
     List<PartitionReplicas> seen =
         Deadline.exact(TOPICS_SETTLE)
-            .pollRequest(this::read, partitions -> partitions.stream().allMatch(this::isAsSent));
+            .pollRequest(
+                // A topic that one broker lists and another lacks must not be left out of a drain.
+                () ->
+                    kafka
+                        .eachWithin(Timeout.exact(TOPICS_SETTLE))
+                        .retry(UnknownTopicOrPartitionException.class, this::read)
+                        .get(),
+                partitions -> partitions.stream().allMatch(this::isAsSent));
     if (!seen.stream().allMatch(this::isAsSent)) {
       // The difference is not a delay, so another client has reassigned partitions.
       sent.clear();
@@ -84,8 +92,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     Map<TopicPartition, Long> sizes =
         Response.of(() -> kafka.replicaSizes(racks().keySet())).orElse(unknown -> Map.of());
     List<PartitionReplicas> partitions = new ArrayList<>();
-    topics
-        .partitions()
+    TopicReader.partitions(topics.describe(topics.names()))
         .forEach(
             (key, partition) ->
                 partitions.add(

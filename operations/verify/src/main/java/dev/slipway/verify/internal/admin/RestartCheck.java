@@ -57,7 +57,11 @@ record RestartCheck(KafkaRequests kafka) {
     for (TopicDescription topic : topics) {
       for (TopicPartitionInfo partition : topic.partitions()) {
         Optional<String> reason =
-            reason(broker, topic.name(), partition, minimums.getOrDefault(topic.name(), 1));
+            reason(
+                broker,
+                topic.name(),
+                partition,
+                minimums.getOrDefault(topic.name(), Integer.MAX_VALUE));
         if (reason.isPresent()) {
           return reason;
         }

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -83,6 +85,32 @@ public final class KafkaRequests implements AutoCloseable {
     Map<K, Response<T>> responses = new LinkedHashMap<>();
     futures.forEach((key, future) -> responses.put(key, Response.await(future, deadline)));
     return responses;
+  }
+
+  /**
+   * Sends batches one after the other, and passes the response for each item to an action. After a
+   * batch without any response, the remaining items get its failure without being sent.
+   */
+  public <I, K, T> void forEachResponse(
+      List<List<I>> batches,
+      Function<I, K> key,
+      Function<List<I>, Map<K, KafkaFuture<T>>> request,
+      BiConsumer<K, Response<T>> action) {
+    Response<T> silence = null;
+    for (List<I> batch : batches) {
+      if (silence != null) {
+        for (I item : batch) {
+          action.accept(key.apply(item), silence);
+        }
+        continue;
+      }
+      Map<K, Response<T>> responses = responses(request.apply(batch));
+      responses.forEach(action);
+      if (responses.values().stream().allMatch(Response::isMissing)
+          || Thread.currentThread().isInterrupted()) {
+        silence = responses.values().stream().filter(Response::isMissing).findFirst().orElse(null);
+      }
+    }
   }
 
   /** Waits for a result, and throws a failure. */
@@ -156,11 +184,18 @@ public final class KafkaRequests implements AutoCloseable {
   public Map<ConfigResource, Response<Void>> configure(
       Map<ConfigResource, Map<String, Optional<String>>> settings) {
     Map<ConfigResource, Response<Void>> responses = new LinkedHashMap<>();
-    for (var batch : Batches.of(settings.entrySet(), resource -> resource.getValue().size())) {
-      Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>();
-      batch.forEach(resource -> request.put(resource.getKey(), operations(resource.getValue())));
-      responses.putAll(responses(admin.incrementalAlterConfigs(request).values()));
-    }
+    forEachResponse(
+        Batches.of(settings.entrySet(), resource -> resource.getValue().size()),
+        Map.Entry::getKey,
+        batch ->
+            admin
+                .incrementalAlterConfigs(
+                    batch.stream()
+                        .collect(
+                            Collectors.toMap(
+                                Map.Entry::getKey, resource -> operations(resource.getValue()))))
+                .values(),
+        responses::put);
     return responses;
   }
 
@@ -169,7 +204,7 @@ public final class KafkaRequests implements AutoCloseable {
     return response(admin.incrementalAlterConfigs(Map.of(resource, operations(settings))).all());
   }
 
-  private static List<AlterConfigOp> operations(Map<String, Optional<String>> settings) {
+  private static Collection<AlterConfigOp> operations(Map<String, Optional<String>> settings) {
     List<AlterConfigOp> operations = new ArrayList<>();
     settings.forEach(
         (name, value) ->

@@ -101,4 +101,11 @@ public final class Response<T> {
   public boolean is(Class<? extends Throwable> type) {
     return error().filter(type::isInstance).isPresent();
   }
+
+  /** Checks whether the wait has ended without a response of Kafka. */
+  boolean isMissing() {
+    return is(TimeoutException.class)
+        || is(org.apache.kafka.common.errors.TimeoutException.class)
+        || is(InterruptedException.class);
+  }
 }

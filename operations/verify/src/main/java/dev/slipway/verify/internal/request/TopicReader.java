@@ -58,7 +58,7 @@ public record TopicReader(KafkaRequests kafka) {
   /** Returns the response for each topic, in the order of their names. */
   public Map<String, Response<TopicDescription>> responses(Collection<String> topics) {
     Map<String, Response<TopicDescription>> responses = new TreeMap<>();
-    Batches.of(topics).forEach(batch -> responses.putAll(kafka.responses(request(batch))));
+    kafka.forEachResponse(Batches.of(topics), topic -> topic, this::request, responses::put);
     return responses;
   }
 
@@ -107,15 +107,15 @@ public record TopicReader(KafkaRequests kafka) {
    * Passes the response with the settings of each topic to an action, so that few are in memory.
    */
   public void settings(Collection<String> topics, BiConsumer<String, Response<Config>> action) {
-    for (List<String> batch : Batches.of(topics, topic -> SETTINGS)) {
-      kafka
-          .responses(
-              kafka
-                  .admin()
-                  .describeConfigs(batch.stream().map(TopicReader::resource).toList())
-                  .values())
-          .forEach((topic, response) -> action.accept(topic.name(), response));
-    }
+    kafka.forEachResponse(
+        Batches.of(topics, topic -> SETTINGS),
+        TopicReader::resource,
+        batch ->
+            kafka
+                .admin()
+                .describeConfigs(batch.stream().map(TopicReader::resource).toList())
+                .values(),
+        (topic, response) -> action.accept(topic.name(), response));
   }
 
   /** Returns one setting of those topics that exist. */

@@ -6,11 +6,10 @@ import dev.slipway.core.problem.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
@@ -23,6 +22,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -57,8 +57,20 @@ public record TopicWriter(KafkaRequests kafka) {
         created.addAll(TopicReader.partitions(topic.name(), partitions(topic)));
       }
     }
-    awaitLeaders(created);
+    awaitNewLeaders(created)
+        .ifPresent(error -> created.forEach(partition -> errors.put(partition.topic(), error)));
     return errors;
+  }
+
+  /** Waits for leaders, and returns a failure. A client that may not read the topics can't wait. */
+  private Optional<Throwable> awaitNewLeaders(List<TopicPartition> partitions) {
+    return Response.of(
+            () -> {
+              awaitLeaders(partitions);
+              return partitions;
+            })
+        .error()
+        .filter(error -> !(error instanceof AuthorizationException));
   }
 
   /**
@@ -68,17 +80,17 @@ public record TopicWriter(KafkaRequests kafka) {
    */
   public Map<String, Throwable> request(Collection<NewTopic> topics) {
     Map<String, Throwable> errors = new TreeMap<>();
-    Set<String> doubtful = new HashSet<>();
+
     List<NewTopic> missing = new ArrayList<>(topics);
     kafka
         .deadline()
         .pollRequest(
             () -> {
-              for (List<NewTopic> batch : Batches.of(missing, TopicWriter::records)) {
-                kafka
-                    .responses(kafka.admin().createTopics(batch).values())
-                    .forEach((topic, response) -> note(topic, response, errors, doubtful));
-              }
+              kafka.forEachResponse(
+                  Batches.of(missing, TopicWriter::records),
+                  NewTopic::name,
+                  batch -> kafka.admin().createTopics(batch).values(),
+                  (topic, response) -> note(topic, response, errors));
               missing.removeIf(topic -> !isTransient(errors.get(topic.name())));
               return missing;
             },
@@ -92,25 +104,13 @@ public record TopicWriter(KafkaRequests kafka) {
         + (topic.configs() == null ? 0 : topic.configs().size());
   }
 
-  /**
-   * Records the response for a topic.
-   *
-   * @param doubtful the topics that an earlier request may have created
-   */
-  private static void note(
-      String topic, Response<Void> response, Map<String, Throwable> errors, Set<String> doubtful) {
+  private static void note(String topic, Response<Void> response, Map<String, Throwable> errors) {
     Throwable error = response.error().orElse(null);
-    if (error == null
-        || (error instanceof TopicExistsException
-            && !isTransient(error)
-            && doubtful.contains(topic))) {
+    if (error == null) {
       errors.remove(topic);
     } else if (!(error instanceof TimeoutException) || !errors.containsKey(topic)) {
       // The end of the time limit says less than the last error of Kafka.
       errors.put(topic, error);
-    }
-    if (error instanceof RetriableException) {
-      doubtful.add(topic);
     }
   }
 
@@ -143,7 +143,11 @@ public record TopicWriter(KafkaRequests kafka) {
     add(counts);
     List<TopicPartition> partitions = new ArrayList<>();
     counts.forEach((topic, count) -> partitions.addAll(TopicReader.partitions(topic, count)));
-    awaitLeaders(partitions);
+    awaitNewLeaders(partitions)
+        .ifPresent(
+            error -> {
+              throw KafkaErrors.failure("the leaders of new partitions don't respond", error);
+            });
   }
 
   /** Raises the numbers of partitions without waiting for their leaders. */

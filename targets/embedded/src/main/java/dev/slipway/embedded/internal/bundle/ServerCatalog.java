@@ -108,7 +108,7 @@ public final class ServerCatalog {
 
   private ServerBundle unpack(ServerFolder folder, BundleDescriptor artifact, Optional<Path> cache)
       throws IOException {
-    folder.requireJava();
+    folder.requireUsable();
     ServerVersions versions = versions(folder, artifact);
     Map<String, BundleDescriptor.Entry> entries = new TreeMap<>();
     Map<String, Path> files = new HashMap<>();

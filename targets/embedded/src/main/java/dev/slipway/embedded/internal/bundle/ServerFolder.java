@@ -1,6 +1,7 @@
 package dev.slipway.embedded.internal.bundle;
 
 import dev.slipway.core.internal.text.Finding;
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;
 import java.io.IOException;
@@ -8,9 +9,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,7 +27,8 @@ import java.util.zip.ZipFile;
  */
 record ServerFolder(String version, List<Path> jars) {
   private static final Pattern OF_KAFKA =
-      Pattern.compile("kafka[-_].*-(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})\\.jar");
+      Pattern.compile(
+          "kafka(?:_2\\.1\\d|-(?:clients|metadata|raft|server|server-common|storage|group-coordinator))-(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})\\.jar");
   private static final Version OLDEST = new Version(3, 3, 0);
 
   /**
@@ -41,16 +44,30 @@ record ServerFolder(String version, List<Path> jars) {
       Pattern.compile(
           "(connect-|kafka-streams|rocksdbjni|trogdor|jetty-|jersey-|hk2-|ant-|log4j-slf4j|log4j-1|reload4j|logback-).*|.*-(test|sources|javadoc)\\.jar");
 
-  private static final List<String> REQUIRED =
-      List.of(
-          "kafka_2.",
+  /** The jars without which no node starts, each with the first version that has it. */
+  private static final Map<String, Version> REQUIRED =
+      Map.of(
+          "kafka_2.1",
+          OLDEST,
           "kafka-clients-",
+          OLDEST,
           "kafka-metadata-",
+          OLDEST,
           "kafka-raft-",
+          OLDEST,
           "kafka-server-common-",
+          OLDEST,
           "kafka-storage-",
+          OLDEST,
           "scala-library-",
-          "metrics-core-2");
+          OLDEST,
+          "metrics-core-2.",
+          OLDEST,
+          "kafka-group-coordinator-",
+          new Version(3, 4, 0),
+          "kafka-server-",
+          new Version(3, 7, 0));
+
   private static final String FIX =
       "name the folder libs of a distribution of Apache Kafka, or one with org.apache.kafka:kafka_2.13 and all its dependencies";
 
@@ -62,17 +79,27 @@ record ServerFolder(String version, List<Path> jars) {
   static List<ServerFolder> read(Path folder) {
     try {
       List<ServerFolder> found = new ArrayList<>();
-      for (Path one :
-          hasJars(folder) || !Files.isDirectory(folder) ? List.of(folder) : files(folder)) {
-        if (hasJars(one)) {
-          found.add(of(Files.isDirectory(one.resolve("libs")) ? one.resolve("libs") : one));
+      if (!Files.isDirectory(folder)) {
+        throw Files.exists(folder)
+            ? invalid(folder, "a file", "a folder", "unpack a distribution, and name its folder")
+            : invalid(folder, "no such folder", "the jars of Kafka's servers", FIX);
+      }
+      for (Path one : hasKafka(folder) ? List.of(folder) : files(folder)) {
+        if (hasKafka(one)) {
+          found.add(
+              of(jars(one).stream().anyMatch(ServerFolder::isOfKafka) ? one : one.resolve("libs")));
         }
       }
       if (found.isEmpty()) {
+        List<String> others =
+            jars(folder).stream()
+                .map(ServerFolder::name)
+                .sorted(Comparator.comparing(name -> !name.startsWith("kafka")))
+                .toList();
         throw invalid(
             folder,
-            Files.isDirectory(folder) ? "no jars" : "no such folder",
-            "the jars of Kafka's servers",
+            others.isEmpty() ? "no jars of Kafka" : ShortList.of(others, 3),
+            "jars of Apache Kafka, such as kafka_2.13-4.0.2.jar",
             FIX);
       }
       return found;
@@ -81,8 +108,13 @@ record ServerFolder(String version, List<Path> jars) {
     }
   }
 
-  private static boolean hasJars(Path folder) throws IOException {
-    return !jars(folder).isEmpty() || !jars(folder.resolve("libs")).isEmpty();
+  private static boolean hasKafka(Path folder) throws IOException {
+    return Stream.concat(jars(folder).stream(), jars(folder.resolve("libs")).stream())
+        .anyMatch(ServerFolder::isOfKafka);
+  }
+
+  private static boolean isOfKafka(Path jar) {
+    return OF_KAFKA.matcher(name(jar)).matches();
   }
 
   private static List<Path> jars(Path folder) throws IOException {
@@ -109,27 +141,33 @@ record ServerFolder(String version, List<Path> jars) {
                     !UNUSED.matcher(name(jar)).matches()
                         && !OF_ARTIFACT.matcher(name(jar)).matches())
             .toList();
-    Set<String> versions = new TreeSet<>();
+    Map<String, String> versions = new TreeMap<>();
     jars.stream()
         .map(jar -> OF_KAFKA.matcher(name(jar)))
         .filter(Matcher::matches)
-        .forEach(name -> versions.add(name.group(1)));
-    if (versions.size() != 1) {
-      throw versions.isEmpty()
-          ? invalid(folder, "no jar such as kafka_2.13-4.0.2.jar", "the jars of Apache Kafka", FIX)
-          : invalid(
-              folder,
-              "jars of Kafka " + String.join(" and ", versions),
-              "one version",
-              "delete the folder, and copy each version into a folder of its own");
+        .forEach(name -> versions.put(name.group(1), name.group()));
+    List<String> servers =
+        jars.stream().map(ServerFolder::name).filter(name -> name.startsWith("kafka_2.")).toList();
+    if (versions.size() > 1 || servers.size() > 1) {
+      throw invalid(
+          folder,
+          String.join(" and ", versions.size() > 1 ? versions.values() : servers),
+          "one version of Kafka and of Scala",
+          "give each version a folder of its own");
     }
-    String version = versions.iterator().next();
+    String version = versions.keySet().iterator().next();
     if (Version.of(version).orElseThrow().compareTo(OLDEST) < 0) {
       throw invalid(folder, "Kafka " + version, "3.3 or later", "use a later version");
     }
     List<String> missing =
-        REQUIRED.stream()
-            .filter(prefix -> jars.stream().noneMatch(jar -> name(jar).startsWith(prefix)))
+        REQUIRED.entrySet().stream()
+            .filter(jar -> Version.of(version).orElseThrow().compareTo(jar.getValue()) >= 0)
+            .map(Map.Entry::getKey)
+            .filter(
+                prefix ->
+                    jars.stream()
+                        .noneMatch(jar -> name(jar).matches(Pattern.quote(prefix) + "\\d.*")))
+            .sorted()
             .map(prefix -> prefix + "*.jar")
             .toList();
     if (!missing.isEmpty()) {
@@ -142,8 +180,15 @@ record ServerFolder(String version, List<Path> jars) {
     return new ServerFolder(version, jars);
   }
 
-  /** Refuses a server that is compiled for a later Java than this one. */
-  void requireJava() throws IOException {
+  /** Refuses a damaged jar, and a server that is compiled for a later Java than this one. */
+  void requireUsable() throws IOException {
+    for (Path jar : jars) {
+      try {
+        new ZipFile(jar.toFile()).close();
+      } catch (ZipException e) {
+        throw invalid(jar, "a damaged jar", "a complete one", "copy it again");
+      }
+    }
     Path server =
         jars.stream().filter(jar -> name(jar).startsWith("kafka_2.")).findFirst().orElseThrow();
     try (ZipFile jar = new ZipFile(server.toFile())) {
@@ -160,9 +205,6 @@ record ServerFolder(String version, List<Path> jars) {
             "Java " + java + " or later for Kafka " + version,
             "run the tests with a later JDK");
       }
-    } catch (ZipException e) {
-      throw invalid(
-          server, "a damaged jar", "the jar of Kafka's server", "delete it, and copy it again");
     }
   }
 

@@ -19,13 +19,23 @@ class ServerFolderTest {
   private static Path fill(Path folder, String version, String... more) throws IOException {
     Files.createDirectories(folder);
     for (String artifact :
-        List.of("_2.13", "-clients", "-metadata", "-raft", "-server-common", "-storage")) {
-      Files.createFile(folder.resolve("kafka" + artifact + "-" + version + ".jar"));
+        List.of(
+            "_2.13",
+            "-clients",
+            "-metadata",
+            "-raft",
+            "-server-common",
+            "-storage",
+            "-server",
+            "-group-coordinator")) {
+      new ZipOutputStream(
+              Files.newOutputStream(folder.resolve("kafka" + artifact + "-" + version + ".jar")))
+          .close();
     }
     for (String jar :
         Stream.concat(Stream.of("scala-library-2.13.8", "metrics-core-2.2.0"), Stream.of(more))
             .toList()) {
-      Files.createFile(folder.resolve(jar + ".jar"));
+      new ZipOutputStream(Files.newOutputStream(folder.resolve(jar + ".jar"))).close();
     }
     return folder;
   }
@@ -44,11 +54,36 @@ class ServerFolderTest {
     assertThat(ServerFolder.read(folder))
         .extracting(ServerFolder::version)
         .containsExactly("3.7.2", "4.1.0");
-    assertThat(ServerFolder.read(folder)).allSatisfy(one -> assertThat(one.jars()).hasSize(8));
+    assertThat(ServerFolder.read(folder)).allSatisfy(one -> assertThat(one.jars()).hasSize(10));
     assertThat(ServerFolder.read(folder.resolve("kafka_2.13-4.1.0"))).hasSize(1);
     assertThat(ServerCatalog.of(List.of(folder)).kafkaVersions())
         .contains("3.7.2", "3.9.2", "4.1.0");
     assertThat(ServerCatalog.of(List.of(folder)).versions("3.7.0").kafka()).isEqualTo("3.7.2");
+  }
+
+  @Test
+  void acceptsPluginsAndUnrelatedJars() throws IOException {
+    fill(folder.resolve("3.7.2"), "3.7.2", "kafka-oauth-common-0.15.0");
+    Files.createFile(folder.resolve("stray.jar"));
+    Files.createFile(Files.createDirectory(folder.resolve("tools")).resolve("tool.jar"));
+
+    assertThat(ServerFolder.read(folder))
+        .extracting(ServerFolder::version)
+        .containsExactly("3.7.2");
+  }
+
+  @Test
+  void refusesTwoBuildsOfScala() throws IOException {
+    fill(folder, "3.7.2", "kafka_2.12-3.7.2");
+    assertRefused("kafka_2.12-3.7.2.jar and kafka_2.13-3.7.2.jar");
+  }
+
+  @Test
+  void namesDamagedJar() throws IOException {
+    Files.writeString(fill(folder, "3.7.2").resolve("kafka-metadata-3.7.2.jar"), "cut");
+
+    assertThatThrownBy(ServerFolder.read(folder).get(0)::requireUsable)
+        .hasMessageContainingAll("kafka-metadata-3.7.2.jar", "damaged");
   }
 
   @Test
@@ -59,7 +94,7 @@ class ServerFolderTest {
   @Test
   void refusesMixedVersions() throws IOException {
     fill(folder, "3.7.2", "kafka-clients-3.9.2");
-    assertRefused("jars of Kafka 3.7.2 and 3.9.2");
+    assertRefused("3.7.2.jar and kafka-clients-3.9.2.jar");
   }
 
   @Test
@@ -83,7 +118,7 @@ class ServerFolderTest {
       jar.write(new byte[] {0, 0, 0, 0, 0, 0, 0, 104});
     }
 
-    assertThatThrownBy(ServerFolder.read(folder).get(0)::requireJava)
+    assertThatThrownBy(ServerFolder.read(folder).get(0)::requireUsable)
         .hasMessageContaining("Java 60 or later for Kafka 9.0.0");
   }
 }

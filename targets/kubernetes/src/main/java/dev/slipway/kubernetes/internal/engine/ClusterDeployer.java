@@ -63,7 +63,11 @@ public final class ClusterDeployer {
   /** The approval that the changes must have, until the first one is made. */
   private Optional<String> approval;
 
-  private boolean isUnfinished;
+  /**
+   * The marker of an unfinished deployment that this one may remove: its own, or one that it has
+   * found.
+   */
+  private Set<String> unfinished = Set.of();
 
   private ClusterDeployer(DeployContext context, Optional<String> approval) {
     this.approval = approval;
@@ -141,9 +145,7 @@ public final class ClusterDeployer {
         boolean complete = reconcile(stage, state, access);
         if (complete && stage.isLast() && !hasOtherAddresses(access.plan())) {
           new UnfinishedMarker(context.client(), stage.plan()).clear();
-          if (isUnfinished) {
-            markUnfinished(stage, false);
-          }
+          markFinished(stage);
           UnresolvedNames.report(access.plan(), context.requests(), context.tracker());
           return access;
         }
@@ -218,8 +220,11 @@ public final class ClusterDeployer {
         }
         approval = Optional.empty();
         new UnfinishedMarker(context.client(), stage.plan()).set();
-        markUnfinished(stage, true);
+        DeploymentAnnotations annotations =
+            new DeploymentAnnotations(context.target(), stage.plan());
+        annotations.write(AnnotationKey.UNFINISHED, Set.of(UUID.randomUUID().toString()));
         DeploymentSteps.run(rollout);
+        unfinished = annotations.read(AnnotationKey.UNFINISHED);
         finishStage(rollout.difference());
         return true;
       }
@@ -239,7 +244,7 @@ public final class ClusterDeployer {
               .inNamespace(spec.namespaces().kafka())
               .withName(OwnerObject.name(spec.name()))
               .get();
-      isUnfinished = state != null && !AnnotationKey.UNFINISHED.of(state).isEmpty();
+      unfinished = state == null ? Set.of() : AnnotationKey.UNFINISHED.of(state);
       return state == null ? "" : state.getMetadata().getResourceVersion();
     } catch (KubernetesClientException e) {
       // The check of permissions reports all that are missing.
@@ -248,10 +253,12 @@ public final class ClusterDeployer {
     }
   }
 
-  private void markUnfinished(DesiredState stage, boolean unfinished) {
-    isUnfinished = unfinished;
-    new DeploymentAnnotations(context.target(), stage.plan())
-        .write(AnnotationKey.UNFINISHED, unfinished ? Set.of("true") : Set.of());
+  /** Removes the marker, unless the next holder of the Lease has replaced it already. */
+  private void markFinished(DesiredState stage) {
+    DeploymentAnnotations annotations = new DeploymentAnnotations(context.target(), stage.plan());
+    if (!unfinished.isEmpty() && annotations.read(AnnotationKey.UNFINISHED).equals(unfinished)) {
+      annotations.write(AnnotationKey.UNFINISHED, Set.of());
+    }
   }
 
   private void finishStage(Difference difference) {

@@ -68,7 +68,11 @@ public final class ResourceReader {
         Stream.of(ApiVersion.values())
             .filter(known -> version.is(Kind.KAFKA.apiVersion(known)))
             .findAny()
-            .orElseThrow(() -> version.invalid(ApiVersion.GROUP + "/v1 or v1beta2"));
+            .orElseThrow(
+                () ->
+                    version.invalid(
+                        ApiVersion.GROUP
+                            + "/v1 or v1beta2, to which Strimzi's API conversion tool converts older files"));
   }
 
   /**
