@@ -205,9 +205,9 @@ spec:
       priorityClassName: "high"
       terminationGracePeriodSeconds: 600
       volumes:
-      - configMap:
+      - name: "mount-0"
+        configMap:
           name: "rules"
-        name: "mount-0"
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -226,23 +226,23 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
               matchLabels:
-                strimzi.io/pool-name: "orders-broker"
                 strimzi.io/cluster: "orders"
+                strimzi.io/pool-name: "orders-broker"
             topologyKey: "kubernetes.io/hostname"
       tolerations:
-      - effect: "NoSchedule"
-        key: "dedicated"
+      - key: "dedicated"
         operator: "Equal"
         value: "kafka"
+        effect: "NoSchedule"
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            strimzi.io/pool-name: "orders-broker"
-            strimzi.io/cluster: "orders"
-        maxSkew: 1
-        minDomains: 3
+      - maxSkew: 1
         topologyKey: "topology.kubernetes.io/zone"
         whenUnsatisfiable: "DoNotSchedule"
+        labelSelector:
+          matchLabels:
+            strimzi.io/cluster: "orders"
+            strimzi.io/pool-name: "orders-broker"
+        minDomains: 3
     kafkaContainer:
       env:
       - name: "GREETING"
@@ -250,8 +250,8 @@ spec:
       - name: "TOKEN"
         valueFrom:
           secretKeyRef:
-            key: "kafka"
             name: "tokens"
+            key: "kafka"
       volumeMounts:
       - name: "mount-0"
         mountPath: "/mnt/rules"
@@ -315,9 +315,9 @@ spec:
       priorityClassName: "high"
       terminationGracePeriodSeconds: 600
       volumes:
-      - configMap:
+      - name: "mount-0"
+        configMap:
           name: "rules"
-        name: "mount-0"
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -336,23 +336,23 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - labelSelector:
               matchLabels:
-                strimzi.io/pool-name: "orders-controller"
                 strimzi.io/cluster: "orders"
+                strimzi.io/pool-name: "orders-controller"
             topologyKey: "kubernetes.io/hostname"
       tolerations:
-      - effect: "NoSchedule"
-        key: "dedicated"
+      - key: "dedicated"
         operator: "Equal"
         value: "kafka"
+        effect: "NoSchedule"
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            strimzi.io/pool-name: "orders-controller"
-            strimzi.io/cluster: "orders"
-        maxSkew: 1
-        minDomains: 3
+      - maxSkew: 1
         topologyKey: "topology.kubernetes.io/zone"
         whenUnsatisfiable: "DoNotSchedule"
+        labelSelector:
+          matchLabels:
+            strimzi.io/cluster: "orders"
+            strimzi.io/pool-name: "orders-controller"
+        minDomains: 3
     kafkaContainer:
       env:
       - name: "GREETING"
@@ -360,8 +360,8 @@ spec:
       - name: "TOKEN"
         valueFrom:
           secretKeyRef:
-            key: "kafka"
             name: "tokens"
+            key: "kafka"
       volumeMounts:
       - name: "mount-0"
         mountPath: "/mnt/rules"

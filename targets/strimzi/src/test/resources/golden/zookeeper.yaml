@@ -112,9 +112,9 @@ spec:
         priorityClassName: "high"
         terminationGracePeriodSeconds: 600
         volumes:
-        - configMap:
+        - name: "mount-0"
+          configMap:
             name: "rules"
-          name: "mount-0"
         affinity:
           nodeAffinity:
             requiredDuringSchedulingIgnoredDuringExecution:
@@ -136,18 +136,18 @@ spec:
                   strimzi.io/name: "legacy-zookeeper"
               topologyKey: "kubernetes.io/hostname"
         tolerations:
-        - effect: "NoSchedule"
-          key: "dedicated"
+        - key: "dedicated"
           operator: "Equal"
           value: "kafka"
+          effect: "NoSchedule"
         topologySpreadConstraints:
-        - labelSelector:
-            matchLabels:
-              strimzi.io/name: "legacy-zookeeper"
-          maxSkew: 1
-          minDomains: 3
+        - maxSkew: 1
           topologyKey: "topology.kubernetes.io/zone"
           whenUnsatisfiable: "DoNotSchedule"
+          labelSelector:
+            matchLabels:
+              strimzi.io/name: "legacy-zookeeper"
+          minDomains: 3
       zookeeperContainer:
         env:
         - name: "GREETING"
@@ -155,8 +155,8 @@ spec:
         - name: "TOKEN"
           valueFrom:
             secretKeyRef:
-              key: "kafka"
               name: "tokens"
+              key: "kafka"
         volumeMounts:
         - name: "mount-0"
           mountPath: "/mnt/rules"
@@ -214,10 +214,10 @@ spec:
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
+          - weight: 100
+            podAffinityTerm:
               labelSelector:
                 matchLabels:
-                  strimzi.io/pool-name: "legacy-broker"
                   strimzi.io/cluster: "legacy"
+                  strimzi.io/pool-name: "legacy-broker"
               topologyKey: "kubernetes.io/hostname"
-            weight: 100

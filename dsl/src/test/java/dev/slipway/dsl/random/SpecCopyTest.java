@@ -1,5 +1,6 @@
 package dev.slipway.dsl.random;
 
+import dev.slipway.core.model.OriginSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -63,7 +64,9 @@ class SpecCopyTest {
     for (int seed = 0; seed < RANDOM_WALKS; seed++) {
       collect(new RandomWalk(new RandomValues(new Random(seed)), refusals).run());
     }
-    collect(KraftSpec.builder().controllers(3).setting("num.io.threads", "2").build());
+    collect(OriginSpec.builder().build());
+collect(OriginSpec.builder().omission("ACLs can't be read").principal("billing", "CN=billing").otherPermission("a quota for a range of addresses").build());
+collect(KraftSpec.builder().controllers(3).setting("num.io.threads", "2").build());
     collect(
         SaslSpec.builder()
             .source("passwords")

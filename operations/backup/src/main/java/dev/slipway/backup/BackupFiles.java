@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 
 /** The files of one backup. */
 final class BackupFiles {
-  private static final String MOMENT = "snapshot.json";
+  /** The file of the snapshot, whose name is part of the format. */
+private static final String SNAPSHOT = "moment.json";
   private static final String FINISH = "backup.json";
   private static final ObjectMapper JSON =
       JsonMapper.builder()
@@ -35,10 +36,10 @@ final class BackupFiles {
   /** Returns the snapshot of the backup in this store, or an empty result if there is none. */
   Optional<ClusterSnapshot> snapshot() throws IOException {
     Set<String> names = store.names();
-    if (!names.contains(MOMENT)) {
+    if (!names.contains(SNAPSHOT)) {
       return Optional.empty();
     }
-    ClusterSnapshot snapshot = read(MOMENT, ClusterSnapshot.class);
+    ClusterSnapshot snapshot = read(SNAPSHOT, ClusterSnapshot.class);
     if (snapshot.format() != ClusterSnapshot.FORMAT) {
       throw new BackupException(
           "%s has a backup of format %d (expected: %d); use the version of Slipway that created it"
@@ -48,7 +49,7 @@ final class BackupFiles {
   }
 
   void begin(ClusterSnapshot snapshot) throws IOException {
-    write(MOMENT, snapshot);
+    write(SNAPSHOT, snapshot);
   }
 
   boolean isFinished() throws IOException {

@@ -70,7 +70,7 @@ public final class ClusterLease implements AutoCloseable {
           + ", "
           + UUID.randomUUID().toString().substring(0, 8);
   private String steps = "";
-  private boolean wasAbandoned;
+  private boolean wasAbsent;
   private Stopwatch sinceRenewal = Stopwatch.start();
   private final Set<String> completed = new LinkedHashSet<>();
   private volatile @Nullable Lease held;
@@ -112,7 +112,7 @@ public final class ClusterLease implements AutoCloseable {
     boolean waited = false;
     Lease there = resource().get();
     Optional<Lease> other = other(there);
-    wasAbandoned = there != null && other.isEmpty();
+    wasAbsent = there == null;
     while (other.isPresent()) {
       if (isOpposed(other.get())) {
         throw opposed(other.get());
@@ -205,10 +205,11 @@ public final class ClusterLease implements AutoCloseable {
             + " s");
   }
 
-  /** Checks whether {@link #awaitOthers} has found an expired Lease, whose holder was killed. */
-  public boolean isAbandoned() {
-    return wasAbandoned;
-  }
+/** Checks whether the Lease that {@link #awaitOthers} has found has expired, because its holder was killed. */
+public boolean isAbandoned() {
+Lease there = wasAbsent ? null : resource().get();
+return there != null && other(there).isEmpty();
+}
 
   /** Waits until no other process holds the Lease, and takes it. */
   public void takeInTurn(ProgressTracker tracker) {

@@ -1,5 +1,8 @@
 package dev.slipway.strimzi.internal.resource;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -55,7 +58,7 @@ public final class Json {
       return array;
     }
     if (value instanceof KubernetesResource part) {
-      return MAPPER.valueToTree(part);
+      return ordered(MAPPER.valueToTree(part));
     }
     if (value instanceof Number number) {
       return NODES.numberNode(number.longValue());
@@ -65,7 +68,24 @@ public final class Json {
         : NODES.textNode(value.toString());
   }
 
-  /** Returns the single values by their paths. Elements of lists are identified by their names. */
+  /** Orders the fields of a part of a pod. The digests of applied resources depend on this order. */
+private static JsonNode ordered(JsonNode node) {
+if (node.isArray()) {
+ArrayNode array = NODES.arrayNode();
+node.forEach(item -> array.add(ordered(item)));
+return array;
+}
+if (!node.isObject()) {
+return node;
+}
+Set<String> names = new LinkedHashSet<>(node.has("maxSkew") ? List.of("maxSkew", "topologyKey", "whenUnsatisfiable") : List.of("name", "key", "weight", "operator", "value"));
+node.properties().stream().map(Map.Entry::getKey).sorted().forEach(names::add);
+ObjectNode object = NODES.objectNode();
+names.stream().filter(node::has).forEach(name -> object.set(name, ordered(node.get(name))));
+return object;
+}
+
+/** Returns the single values by their paths. Elements of lists are identified by their names. */
   public static Map<String, String> leaves(JsonNode node) {
     Map<String, String> leaves = new TreeMap<>();
     addLeaves("", node, leaves);
