@@ -1,6 +1,5 @@
 package dev.slipway.dsl.random;
 
-import dev.slipway.core.model.OriginSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.SaslMechanism;
@@ -65,8 +65,13 @@ class SpecCopyTest {
       collect(new RandomWalk(new RandomValues(new Random(seed)), refusals).run());
     }
     collect(OriginSpec.builder().build());
-collect(OriginSpec.builder().omission("ACLs can't be read").principal("billing", "CN=billing").otherPermission("a quota for a range of addresses").build());
-collect(KraftSpec.builder().controllers(3).setting("num.io.threads", "2").build());
+    collect(
+        OriginSpec.builder()
+            .omission("ACLs can't be read")
+            .principal("billing", "CN=billing")
+            .otherPermission("a quota for a range of addresses")
+            .build());
+    collect(KraftSpec.builder().controllers(3).setting("num.io.threads", "2").build());
     collect(
         SaslSpec.builder()
             .source("passwords")

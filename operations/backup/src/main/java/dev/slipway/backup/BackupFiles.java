@@ -19,7 +19,8 @@ import java.util.function.Supplier;
 /** The files of one backup. */
 final class BackupFiles {
   /** The file of the snapshot, whose name is part of the format. */
-private static final String SNAPSHOT = "moment.json";
+  private static final String SNAPSHOT = "moment.json";
+
   private static final String FINISH = "backup.json";
   private static final ObjectMapper JSON =
       JsonMapper.builder()

@@ -202,7 +202,10 @@ class BadDaysClusterTest {
     claim("controller-1").delete();
     pod("controller-1").delete();
     PodEvents.await(real.client(), NAME, NAME + "-controller-1", former, "it doesn't vote");
-    Until.met(() -> admin.describeMetadataQuorum().quorumInfo().get().observers().stream().anyMatch(observer -> observer.replicaId() == 10_001));
+    Until.met(
+        () ->
+            admin.describeMetadataQuorum().quorumInfo().get().observers().stream()
+                .anyMatch(observer -> observer.replicaId() == 10_001));
 
     assertThat(pod("controller-1").isReady()).isFalse();
     assertThat(pod("controller-0").evict()).isFalse();

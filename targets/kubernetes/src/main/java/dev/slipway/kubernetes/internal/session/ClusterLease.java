@@ -205,11 +205,14 @@ public final class ClusterLease implements AutoCloseable {
             + " s");
   }
 
-/** Checks whether the Lease that {@link #awaitOthers} has found has expired, because its holder was killed. */
-public boolean isAbandoned() {
-Lease there = wasAbsent ? null : resource().get();
-return there != null && other(there).isEmpty();
-}
+  /**
+   * Checks whether the Lease that {@link #awaitOthers} has found has expired, because its holder
+   * was killed.
+   */
+  public boolean isAbandoned() {
+    Lease there = wasAbsent ? null : resource().get();
+    return there != null && other(there).isEmpty();
+  }
 
   /** Waits until no other process holds the Lease, and takes it. */
   public void takeInTurn(ProgressTracker tracker) {

@@ -1,8 +1,5 @@
 package dev.slipway.strimzi.internal.resource;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -11,8 +8,11 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Builds and compares the JSON of custom resources, for which Slipway has no classes. */
@@ -68,24 +68,30 @@ public final class Json {
         : NODES.textNode(value.toString());
   }
 
-  /** Orders the fields of a part of a pod. The digests of applied resources depend on this order. */
-private static JsonNode ordered(JsonNode node) {
-if (node.isArray()) {
-ArrayNode array = NODES.arrayNode();
-node.forEach(item -> array.add(ordered(item)));
-return array;
-}
-if (!node.isObject()) {
-return node;
-}
-Set<String> names = new LinkedHashSet<>(node.has("maxSkew") ? List.of("maxSkew", "topologyKey", "whenUnsatisfiable") : List.of("name", "key", "weight", "operator", "value"));
-node.properties().stream().map(Map.Entry::getKey).sorted().forEach(names::add);
-ObjectNode object = NODES.objectNode();
-names.stream().filter(node::has).forEach(name -> object.set(name, ordered(node.get(name))));
-return object;
-}
+  /**
+   * Orders the fields of a part of a pod. The digests of applied resources depend on this order.
+   */
+  private static JsonNode ordered(JsonNode node) {
+    if (node.isArray()) {
+      ArrayNode array = NODES.arrayNode();
+      node.forEach(item -> array.add(ordered(item)));
+      return array;
+    }
+    if (!node.isObject()) {
+      return node;
+    }
+    Set<String> names =
+        new LinkedHashSet<>(
+            node.has("maxSkew")
+                ? List.of("maxSkew", "topologyKey", "whenUnsatisfiable")
+                : List.of("name", "key", "weight", "operator", "value"));
+    node.properties().stream().map(Map.Entry::getKey).sorted().forEach(names::add);
+    ObjectNode object = NODES.objectNode();
+    names.stream().filter(node::has).forEach(name -> object.set(name, ordered(node.get(name))));
+    return object;
+  }
 
-/** Returns the single values by their paths. Elements of lists are identified by their names. */
+  /** Returns the single values by their paths. Elements of lists are identified by their names. */
   public static Map<String, String> leaves(JsonNode node) {
     Map<String, String> leaves = new TreeMap<>();
     addLeaves("", node, leaves);
