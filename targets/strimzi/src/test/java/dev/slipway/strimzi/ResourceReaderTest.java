@@ -454,7 +454,8 @@ class ResourceReaderTest {
     assertThat(silent)
         .allMatch(
             line ->
-                line.matches("slipway\\.dev/.*|id: 0|weight: 100|- name: \"registry\"|\\\\ 100\""));
+                line.matches(
+                    "slipway\\.dev/.*|id: 0|- weight: 100|- name: \"registry\"|\\\\ 100\""));
   }
 
   @Test
