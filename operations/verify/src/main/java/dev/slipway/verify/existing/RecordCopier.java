@@ -2,7 +2,7 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.PrintableText;
-import dev.slipway.verify.PartitionLeaders;
+import dev.slipway.verify.internal.request.TopicReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,7 +65,7 @@ record RecordCopier(ExistingClients source, ExistingClients target, int most) {
               "topic %s: %s partitions in %s, and %s in its twin (expected: it exists, with at least as many in the twin)"
                   .formatted(PrintableText.of(topic), count, source.name(), available));
         }
-        partitions.add(PartitionLeaders.of(topic, count).toList());
+        partitions.add(TopicReader.partitions(topic, count));
       }
     }
     return partitions;

@@ -80,7 +80,7 @@ public final class KafkaRequests implements AutoCloseable {
   }
 
   /** Waits for the responses to the parts of one request, in the order of the keys. */
-  public <K, T> Map<K, Response<T>> responses(Map<K, KafkaFuture<T>> futures) {
+  <K, T> Map<K, Response<T>> responses(Map<K, KafkaFuture<T>> futures) {
     Deadline deadline = deadline();
     Map<K, Response<T>> responses = new LinkedHashMap<>();
     futures.forEach((key, future) -> responses.put(key, Response.await(future, deadline)));
@@ -91,7 +91,7 @@ public final class KafkaRequests implements AutoCloseable {
    * Sends batches one after the other, and passes the response for each item to an action. After a
    * batch without any response, the remaining items get its failure without being sent.
    */
-  public <I, K, T> void forEachResponse(
+  <I, K, T> void forEachResponse(
       List<List<I>> batches,
       Function<I, K> key,
       Function<List<I>, Map<K, KafkaFuture<T>>> request,

@@ -156,12 +156,13 @@ record ServerFolder(String version, List<Path> jars) {
           "give each version a folder of its own");
     }
     String version = versions.keySet().iterator().next();
-    if (Version.of(version).orElseThrow().compareTo(OLDEST) < 0) {
+    Version parsed = Version.of(version).orElseThrow();
+    if (parsed.compareTo(OLDEST) < 0) {
       throw invalid(folder, "Kafka " + version, "3.3 or later", "use a later version");
     }
     List<String> missing =
         REQUIRED.entrySet().stream()
-            .filter(jar -> Version.of(version).orElseThrow().compareTo(jar.getValue()) >= 0)
+            .filter(jar -> parsed.compareTo(jar.getValue()) >= 0)
             .map(Map.Entry::getKey)
             .filter(
                 prefix ->
