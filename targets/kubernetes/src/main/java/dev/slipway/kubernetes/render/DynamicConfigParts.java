@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -212,6 +213,12 @@ final class DynamicConfigParts {
             .build();
     Container node = copy.getSpec().getContainers().get(0);
     node.getCommand().replaceAll(this::withoutStart);
+    int timeouts = Collections.indexOfSubList(node.getArgs(), KafkaEntrypoint.CONNECTION_TIMEOUTS);
+    if (timeouts >= 0) {
+      node.getArgs()
+          .subList(timeouts, timeouts + KafkaEntrypoint.CONNECTION_TIMEOUTS.size())
+          .clear();
+    }
     Stream.of(node.getStartupProbe(), node.getReadinessProbe())
         .filter(probe -> probe != null && probe.getExec() != null)
         .forEach(probe -> probe.getExec().getCommand().replaceAll(this::withoutStart));

@@ -11,6 +11,7 @@ import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -71,6 +72,35 @@ class ConfigHashesTest {
         .containsExactly(Map.entry("c-controller-0", "214009fcd95a"));
     assertThat(controllerHashes(1, kraft -> kraft.storage(StorageSpec.persistent("1Gi")), facts))
         .containsExactly(Map.entry("c-controller-0", "30c5a76c5f27"));
+  }
+
+  /** Tests the arguments, which the hashes of the test above leave out. */
+  @Test
+  void shortensConnectionTimeoutsUnlessTheyAreSpecified() {
+    Manifests manifests =
+        withKraft(
+            1,
+            3,
+            kraft -> kraft.setting("socket.connection.setup.timeout.ms", "8000"),
+            KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").quorumMembers(1).build());
+
+    assertThat(arguments(manifests, "c-broker"))
+        .endsWith(
+            "--override",
+            "socket.connection.setup.timeout.ms=2000",
+            "--override",
+            "socket.connection.setup.timeout.max.ms=4000");
+    assertThat(arguments(manifests, "c-controller")).doesNotContain("--override");
+  }
+
+  private static List<String> arguments(Manifests manifests, String set) {
+    return Rendering.find(manifests, StatefulSet.class, set)
+        .getSpec()
+        .getTemplate()
+        .getSpec()
+        .getContainers()
+        .get(0)
+        .getArgs();
   }
 
   /** Tests that nodes don't restart for the list of controllers in their files. */

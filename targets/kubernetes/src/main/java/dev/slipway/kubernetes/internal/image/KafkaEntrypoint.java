@@ -68,6 +68,17 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
           )
           .replaceAll("..", "\\\\x$0");
 
+  private static final String SETUP_TIMEOUT = "socket.connection.setup.timeout.ms";
+  private static final String LONGEST_SETUP_TIMEOUT = "socket.connection.setup.timeout.max.ms";
+
+  /**
+   * The arguments with which a KRaft node soon gives up a connection to a deleted pod. Kafka's
+   * defaults of 10 to 30 seconds exceed the session of a broker, so a controller that has restarted
+   * would fence the brokers.
+   */
+  public static final List<String> CONNECTION_TIMEOUTS =
+      List.of("--override", SETUP_TIMEOUT + "=2000", "--override", LONGEST_SETUP_TIMEOUT + "=4000");
+
   private final Workload workload;
   private final boolean readsNodeAddress;
   private final Optional<StartScript> script;
@@ -198,12 +209,24 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
 
   @Override
   public List<String> arguments() {
-    return List.of(
+    List<String> arguments = new ArrayList<>();
+    arguments.add(
         ContainerLayout.CONFIG_FOLDER
             + "/$("
             + ContainerLayout.POD_NAME
             + ")"
             + ContainerLayout.BROKER_FILE);
+    if (workload.cluster().usesKraft(workload.role())
+        && !isSet(SETUP_TIMEOUT)
+        && !isSet(LONGEST_SETUP_TIMEOUT)) {
+      arguments.addAll(CONNECTION_TIMEOUTS);
+    }
+    return arguments;
+  }
+
+  private boolean isSet(String setting) {
+    return workload.nodes().get(0).config().value(setting).isPresent()
+        || workload.added().arguments().stream().anyMatch(word -> word.startsWith(setting + "="));
   }
 
   @Override
