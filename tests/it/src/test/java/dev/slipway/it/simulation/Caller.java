@@ -47,6 +47,9 @@ final class Caller {
   /** The objects that it has written, as {@code resource/name}, and its writes to Kafka. */
   final List<String> writes = new CopyOnWriteArrayList<>();
 
+  /** The addresses that it has read from the API server, and the names of its reads from Kafka. */
+  final List<String> reads = new CopyOnWriteArrayList<>();
+
   private int requests;
   private volatile boolean isKilled;
   private volatile boolean isHit;
@@ -124,6 +127,7 @@ final class Caller {
   Object toKafka(String name, boolean isWrite, Function<ModelAdmin.Outcome, Object> request) {
     requireAlive();
     if (!isWrite) {
+      reads.add(name);
       return simulation.read(() -> request.apply(ModelAdmin.Outcome.RESPONSE));
     }
     ModelAdmin.Outcome outcome = next(true);
@@ -189,6 +193,7 @@ final class Caller {
     simulation.noteRequest();
     String path = request.uri().getPath();
     if (request.method().equals("GET")) {
+      reads.add(request.uri().toString());
       // The API server has no kubelet from which it could get a log.
       return path.endsWith("/log") ? failure(404) : http.sendAsync(request, type);
     }

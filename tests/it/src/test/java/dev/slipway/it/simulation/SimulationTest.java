@@ -129,6 +129,40 @@ class SimulationTest {
   }
 
   @Test
+  void comparesLargeClusterWithReadsOfSmallOne() {
+    List<String> small = readsOfComparison(1);
+    List<String> large = readsOfComparison(30);
+
+    assertThat(large).hasSameSizeAs(small);
+    assertThat(large)
+        .filteredOn(read -> read.contains("/secrets?") && !read.contains("fieldSelector"))
+        .hasSize(1);
+  }
+
+  /**
+   * Returns the reads of a deployment without a change. Each user has 20 topics without settings.
+   */
+  private static List<String> readsOfComparison(int users) {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      ClusterSpec spec =
+          Slipway.cluster(Layout.COMBINED.spec(simulation.namespace))
+              .kafka(
+                  kafka -> IntStream.range(0, 20 * users).forEach(i -> kafka.topic("topic-" + i)))
+              .secured(
+                  security -> {
+                    security.listener("client", Authentication.SCRAM_SHA_512);
+                    IntStream.range(0, users)
+                        .forEach(i -> security.user("user-" + i, user -> user.produce("orders")));
+                  })
+              .build();
+      new Caller(simulation).target.deploy(spec).close();
+      Caller again = new Caller(simulation);
+      again.target.deploy(spec).close();
+      return again.reads;
+    }
+  }
+
+  @Test
   void logsInOnlyWithPasswordsThatMayHaveChanged() {
     try (Simulation simulation = Simulation.start(API.client())) {
       KubernetesTarget target = new Caller(simulation).target;

@@ -53,6 +53,9 @@ final class TopicSynchronizer {
 
   /** Reads those topics that exist, with these settings of each. */
   static Map<String, TopicState> states(TopicReader reader, Map<String, Set<String>> names) {
+    if (names.isEmpty()) {
+      return Map.of();
+    }
     Set<String> existing = reader.names();
     existing.retainAll(names.keySet());
     Map<String, List<ConfigEntry>> settings = new HashMap<>();

@@ -219,16 +219,20 @@ public final class ClusterDeployer {
           requireApproved(stage, context.reader().read(rendered));
         }
         approval = Optional.empty();
-        new UnfinishedMarker(context.client(), stage.plan()).set();
-        DeploymentAnnotations annotations =
-            new DeploymentAnnotations(context.target(), stage.plan());
-        annotations.write(AnnotationKey.UNFINISHED, Set.of(UUID.randomUUID().toString()));
-        DeploymentSteps.run(rollout);
-        unfinished = annotations.read(AnnotationKey.UNFINISHED);
+        context.target().annotationCache().during(() -> runSteps(stage.plan(), rollout));
         finishStage(rollout.difference());
         return true;
       }
     }
+  }
+
+  /** Marks the deployment as unfinished, and carries out the steps under the Lease. */
+  private void runSteps(ClusterPlan plan, Rollout rollout) {
+    new UnfinishedMarker(context.client(), plan).set();
+    DeploymentAnnotations annotations = new DeploymentAnnotations(context.target(), plan);
+    annotations.write(AnnotationKey.UNFINISHED, Set.of(UUID.randomUUID().toString()));
+    DeploymentSteps.run(rollout);
+    unfinished = annotations.read(AnnotationKey.UNFINISHED);
   }
 
   /**

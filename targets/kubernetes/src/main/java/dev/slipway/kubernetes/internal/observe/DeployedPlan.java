@@ -29,7 +29,7 @@ public final class DeployedPlan {
     return DeployedSpec.owner(cluster, observed.all(ConfigMap.class))
         .flatMap(
             owner ->
-                DeployedSpec.of(owner, providers)
+                DeployedSpec.of(cluster, observed, providers)
                     .map(spec -> of(owner, spec, providers, SecretSource.none(), facts)));
   }
 

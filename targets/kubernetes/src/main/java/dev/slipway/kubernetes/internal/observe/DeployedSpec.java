@@ -22,7 +22,7 @@ public final class DeployedSpec {
    */
   public static Optional<ClusterSpec> of(
       String cluster, ExistingObjects observed, ProviderSource providers) {
-    return of(cluster, observed.all(ConfigMap.class), providers);
+    return observed.spec(cluster, providers);
   }
 
   /**
@@ -34,6 +34,7 @@ public final class DeployedSpec {
   public static void requireReadable(
       String cluster, ExistingObjects observed, ProviderSource providers) {
     owner(cluster, observed.all(ConfigMap.class))
+        .filter(owner -> of(cluster, observed, providers).isEmpty())
         .ifPresent(
             owner -> {
               try {

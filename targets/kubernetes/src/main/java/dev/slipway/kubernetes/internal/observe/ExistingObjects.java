@@ -1,11 +1,14 @@
 package dev.slipway.kubernetes.internal.observe;
 
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.manifest.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.AliasTrace;
+import dev.slipway.kubernetes.spi.ProviderSource;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -19,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,6 +33,8 @@ import java.util.stream.Stream;
  */
 public final class ExistingObjects {
   private final Map<String, HasMetadata> objects = new LinkedHashMap<>();
+
+  private final Map<String, Optional<ClusterSpec>> specs = new ConcurrentHashMap<>();
 
   private ExistingObjects(Collection<? extends HasMetadata> found) {
     found.forEach(object -> objects.put(Ownership.named(object), object));
@@ -93,6 +99,15 @@ public final class ExistingObjects {
     List<Class<? extends HasMetadata>> kinds = new ArrayList<>(LightKinds.of(version));
     kinds.addAll(List.of(StatefulSet.class, PersistentVolumeClaim.class, Pod.class));
     return kinds;
+  }
+
+  /**
+   * Returns the stored specification of a cluster. It is parsed once, since it can have thousands
+   * of topics.
+   */
+  Optional<ClusterSpec> spec(String cluster, ProviderSource providers) {
+    return specs.computeIfAbsent(
+        cluster, first -> DeployedSpec.of(cluster, all(ConfigMap.class), providers));
   }
 
   /** Returns the existing object with the same kind, namespace and name. */

@@ -1,10 +1,11 @@
 package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -50,7 +51,14 @@ record RunningCluster(
       found.addAll(client.configMaps().inNamespace(namespace).withLabels(own).list().getItems());
       if (!found.isEmpty() && BrokerConfigFiles.listeners(found).isEmpty()) {
         // If one setting is a secret, the whole configuration is stored in a Secret.
-        found.addAll(PagedList.of(client.secrets().inNamespace(namespace).withLabels(own)));
+        found.addAll(
+            client
+                .secrets()
+                .inNamespace(namespace)
+                .withLabels(own)
+                .withField("metadata.name", NodeLayout.of(spec, NodeRole.BROKER).statefulSet())
+                .list()
+                .getItems());
       }
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {

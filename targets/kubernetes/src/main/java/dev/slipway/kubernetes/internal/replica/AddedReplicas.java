@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -12,12 +13,14 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationK
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Adds {@linkplain MissingReplicas replicas that topics lack} after brokers were added. This
@@ -37,7 +40,7 @@ public record AddedReplicas(
    */
   public void add() {
     ReplicaAdmin replicas = admin.replicas();
-    List<PartitionReplicas> moves = missing(replicas, replicas.withOwnMinimum());
+    List<PartitionReplicas> moves = missing(partitions());
     if (moves.isEmpty()) {
       return;
     }
@@ -54,15 +57,28 @@ public record AddedReplicas(
         left -> tracker.report("replicas", "partitions that lack replicas: " + left));
   }
 
-  private List<PartitionReplicas> missing(ReplicaAdmin replicas, Set<String> withOwnMinimum) {
-    Map<Integer, String> serving = replicas.racks();
-    return MissingReplicas.of(
-            plan, !throttle.annotations().read(AnnotationKey.FROM_ONE_BROKER).isEmpty())
-        .among(
-            new TemporaryReplicas(replicas, throttle, tracker).asBefore(replicas.partitions()),
-            serving,
-            withOwnMinimum)
-        .stream()
+  private List<PartitionReplicas> partitions() {
+    ReplicaAdmin replicas = admin.replicas();
+    return new TemporaryReplicas(replicas, throttle, tracker).asBefore(replicas.partitions());
+  }
+
+  /** Returns the partitions that lack replicas on these brokers, with the additional ones. */
+  private List<PartitionReplicas> missing(
+      List<PartitionReplicas> present, Map<Integer, String> brokers, boolean growsFromOneBroker) {
+    MissingReplicas missing =
+        MissingReplicas.of(
+            plan,
+            growsFromOneBroker
+                || !throttle.annotations().read(AnnotationKey.FROM_ONE_BROKER).isEmpty());
+    // Settings are slow to read, and a topic's own minimum can only save it replicas.
+    List<String> candidates =
+        missing.among(present, brokers, Set.of()).stream().map(PartitionReplicas::topic).toList();
+    return missing.among(present, brokers, withOwnMinimum(candidates));
+  }
+
+  private List<PartitionReplicas> missing(List<PartitionReplicas> present) {
+    Map<Integer, String> serving = admin.replicas().racks();
+    return missing(present, serving, false).stream()
         // A replica on a broker that is down would never get in sync.
         .filter(partition -> serving.keySet().containsAll(partition.brokers()))
         .toList();
@@ -75,10 +91,7 @@ public record AddedReplicas(
    * @param hasOneBroker whether the cluster has only one broker so far
    */
   public List<Delta> deltas(boolean hasOneBroker) {
-    ReplicaAdmin replicas = admin.replicas();
-    Set<String> withOwnMinimum = replicas.withOwnMinimum();
-    List<PartitionReplicas> present =
-        new TemporaryReplicas(replicas, throttle, tracker).asBefore(replicas.partitions());
+    List<PartitionReplicas> present = partitions();
     Map<Integer, String> brokers = new TreeMap<>();
     plan.brokerIds().forEach(id -> brokers.put(id, ""));
     Map<String, Integer> before = new TreeMap<>();
@@ -89,11 +102,7 @@ public record AddedReplicas(
         after.put(partition.topic(), brokers.size());
       }
     }
-    MissingReplicas.of(
-            plan,
-            (hasOneBroker && brokers.size() > 1)
-                || !throttle.annotations().read(AnnotationKey.FROM_ONE_BROKER).isEmpty())
-        .among(present, brokers, withOwnMinimum)
+    missing(present, brokers, hasOneBroker && brokers.size() > 1)
         .forEach(partition -> after.put(partition.topic(), partition.brokers().size()));
     List<Delta> deltas = new ArrayList<>();
     after.forEach(
@@ -106,10 +115,7 @@ public record AddedReplicas(
 
   /** Checks whether no topic lacks replicas or has an outdated minimum. */
   public boolean areComplete() {
-    ReplicaAdmin replicas = admin.replicas();
-    Set<String> withOwnMinimum = replicas.withOwnMinimum();
-    return missing(replicas, withOwnMinimum).isEmpty()
-        && outdatedMinimums(withOwnMinimum).isEmpty();
+    return missing(partitions()).isEmpty() && outdatedMinimums().isEmpty();
   }
 
   /**
@@ -133,15 +139,25 @@ public record AddedReplicas(
    * brokers may be higher.
    */
   public void removeOutdatedMinimums() {
-    admin.forgetTopicSettings(outdatedMinimums(admin.replicas().withOwnMinimum()), tracker.left());
+    admin.forgetTopicSettings(outdatedMinimums(), tracker.left());
   }
 
-  private Map<String, Set<String>> outdatedMinimums(Set<String> withOwnMinimum) {
-    Map<String, Set<String>> outdated = new TreeMap<>();
-    MissingReplicas.of(plan, false)
-        .withOutdatedMinimum(withOwnMinimum)
-        .forEach(topic -> outdated.put(topic, Set.of(MINIMUM)));
-    return outdated;
+  private Map<String, Set<String>> outdatedMinimums() {
+    return minimumsOf(
+        MissingReplicas.of(plan, false)
+            .withOutdatedMinimum(withOwnMinimum(PartitionReplicas.OF_KAFKA.keySet())));
+  }
+
+  private Set<String> withOwnMinimum(Collection<String> topics) {
+    Map<String, TopicState> states = new TreeMap<>(admin.topics(minimumsOf(topics)));
+    states.values().removeIf(state -> !state.own().contains(MINIMUM));
+    return states.keySet();
+  }
+
+  private static Map<String, Set<String>> minimumsOf(Collection<String> topics) {
+    return topics.stream()
+        .distinct()
+        .collect(Collectors.toMap(topic -> topic, topic -> Set.of(MINIMUM)));
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.slipway.kubernetes.internal.image.PatchRecord;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.observe.ClusterSecrets;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.Stage;
@@ -75,11 +76,7 @@ public final class Review {
     this.goal = context.planner().last(stage).plan();
     SecretSource secrets = new ClusterSecrets(context.client());
     this.deployed =
-        difference
-            .observed()
-            .all(ConfigMap.class)
-            .filter(map -> map.getMetadata().getName().equals(OwnerObject.name(goal.name())))
-            .findFirst()
+        DeployedSpec.owner(goal.name(), difference.observed().all(ConfigMap.class))
             .flatMap(
                 owner ->
                     OwnerObject.spec(owner, target.providers().json(), secrets)
@@ -252,6 +249,11 @@ public final class Review {
     if (!TerminatingObjects.areAmong(difference)) {
       preconditions.requirePossible(difference);
     }
-    return new Review(context, stage, difference).changes(preconditions);
+    return context
+        .target()
+        .annotationCache()
+        .with(
+            DeployedSpec.owner(stage.plan().name(), difference.observed().all(ConfigMap.class)),
+            () -> new Review(context, stage, difference).changes(preconditions));
   }
 }

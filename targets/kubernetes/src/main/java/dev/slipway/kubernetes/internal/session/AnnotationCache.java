@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.session;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +27,11 @@ public final class AnnotationCache {
   }
 
   /** Runs a comparison with the ConfigMap that it has read already. */
-  public boolean with(Optional<ConfigMap> observed, BooleanSupplier comparison) {
+  public <T> T with(Optional<ConfigMap> observed, Supplier<T> comparison) {
     state = observed.orElse(null);
     isOn = true;
     try {
-      return comparison.getAsBoolean();
+      return comparison.get();
     } finally {
       isOn = false;
     }

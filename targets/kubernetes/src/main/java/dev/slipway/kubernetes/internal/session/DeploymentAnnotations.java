@@ -7,6 +7,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -30,14 +31,15 @@ public final class DeploymentAnnotations {
    */
   private static final int LONGEST_ANNOTATION = 16 * 1024;
 
+  private final KubernetesClient client;
   private final Resource<ConfigMap> owner;
   private final AnnotationCache cache;
 
   public DeploymentAnnotations(TargetContext target, ClusterPlan plan) {
     this.cache = target.annotationCache();
+    this.client = target.client();
     this.owner =
-        target
-            .client()
+        client
             .configMaps()
             .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
             .withName(OwnerObject.name(plan.name()));
@@ -158,7 +160,8 @@ public final class DeploymentAnnotations {
    * owner object is missing or the words are the same.
    */
   public void write(AnnotationKey note, Set<String> words) {
-    if (cache.read(owner).filter(there -> !note.of(there).equals(words)).isPresent()) {
+    Optional<ConfigMap> state = cache.read(owner);
+    if (state.isPresent() && !note.of(state.get()).equals(words)) {
       String text = String.join(" ", new TreeSet<>(words));
       boolean isLong = text.length() > LONGEST_ANNOTATION;
       Map<String, ?> annotation =
@@ -167,13 +170,16 @@ public final class DeploymentAnnotations {
           Collections.singletonMap(note.file(), isLong ? CompressedText.encode(text) : null);
       cache.write(
           () ->
-              owner.patch(
-                  new PatchContext.Builder()
-                      .withPatchType(PatchType.JSON_MERGE)
-                      .withFieldManager(FIELD_MANAGER)
-                      .build(),
-                  Serialization.asJson(
-                      Map.of("metadata", Map.of("annotations", annotation), "binaryData", file))));
+              client
+                  .resource(state.get())
+                  .patch(
+                      new PatchContext.Builder()
+                          .withPatchType(PatchType.JSON_MERGE)
+                          .withFieldManager(FIELD_MANAGER)
+                          .build(),
+                      Serialization.asJson(
+                          Map.of(
+                              "metadata", Map.of("annotations", annotation), "binaryData", file))));
     }
   }
 }

@@ -72,17 +72,10 @@ public final class DeploymentSteps {
 
   /** Carries out all other steps, while the Lease is held. */
   public static void run(Rollout rollout) {
-    rollout
-        .context()
-        .target()
-        .annotationCache()
-        .during(
-            () -> {
-              for (DeploymentStep step : UNDER_LEASE) {
-                rollout.begin(step);
-                step.run(rollout);
-              }
-            });
+    for (DeploymentStep step : UNDER_LEASE) {
+      rollout.begin(step);
+      step.run(rollout);
+    }
   }
 
   /** Returns the titles of the changes of each step, in the order of the steps. */
