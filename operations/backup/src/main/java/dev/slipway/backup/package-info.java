@@ -7,6 +7,17 @@
  * partitions, and <em>parts</em>, which are files with the records up to these offsets. A new part
  * begins at a certain size and not with each partition, so that a thousand small partitions result
  * in few files and a large one in many.
+ *
+ * <p>A backup buffers 8 MiB for each broker. After an interruption, a backup continues after its
+ * last complete file, and a restore continues with the next record of each partition.
+ *
+ * <p>Until a restore is finished, a topic {@code __slipway-restore-…} names its backup. During the
+ * restore, all restored topics accept records of any size and age, keep their timestamps, and
+ * delete no records. A restore fails if another restore runs in the cluster.
+ *
+ * <p>A cluster that has an authorizer but no {@code super.users} gets the backup's ACLs only if one
+ * of them allows {@code CLUSTER_ACTION} or {@code ALL} on the cluster. A secured cluster gets no
+ * ACLs or quotas of users from a backup that doesn't record the specified users.
  */
 @NullMarked
 package dev.slipway.backup;

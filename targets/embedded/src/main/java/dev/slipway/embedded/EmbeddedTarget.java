@@ -107,6 +107,10 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * those in the folder of the setting {@code slipway.servers}. ZooKeeper always comes from the
    * server artifact.
    *
+   * <p>Slipway refuses a version that isn't available, and a setting that the version lacks ({@code
+   * PLAN-101}). A secured KRaft cluster needs Kafka 3.5 or later. Settings that were added after
+   * Kafka 4.3 count as unknown.
+   *
    * @param folder a distribution, a folder with {@code kafka_2.13} and its dependencies, or a
    *     folder of several of these. It is read at each deployment, which refuses one without
    *     servers
@@ -146,6 +150,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * EmbeddedDeployment#containerBootstrapServers()} returns. Its ports are open only at {@code
    * 127.0.0.1}, where Docker Desktop and {@code Testcontainers.exposeHostPorts} connect. Secured
    * and reused clusters can't have this listener.
+   *
+   * <p>Network faults don't affect this listener.
    *
    * @param host the name of this machine in containers, such as {@code
    *     host.testcontainers.internal}
@@ -194,6 +200,10 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   /**
    * Adds jars or folders of classes to the class path of the servers, after their own jars.
    * Settings can then name plug-ins, such as an authorizer. If unspecified, there are none.
+   *
+   * <p>When a broker stops, Slipway removes the gauges from Kafka's Yammer metrics in its JVM,
+   * since they would keep the broker in memory. A plug-in that reads the gauges of several brokers
+   * needs {@link #oneProcessPerNode()}.
    *
    * @throws IllegalArgumentException if one doesn't exist
    */
@@ -300,6 +310,10 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * {@code max.message.bytes} of the specified topics, the number of fetchers, and the buffer of
    * the log cleaner.
    *
+   * <p>A JVM ends with all its nodes if its heap is exhausted, or if it spends 80 % of four seconds
+   * collecting a full heap. If a node runs out of direct memory, or loses a thread to an error,
+   * only that node is stopped.
+   *
    * @throws IllegalArgumentException if it is less than 1 MiB, with which no broker can respond
    */
   @CheckReturnValue
@@ -387,6 +401,9 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    *
    * <p>A cluster is not reused if its specification names ports, since no other cluster could use
    * these meanwhile. On a platform without Unix domain sockets no cluster is reused.
+   *
+   * <p>The topic {@code __consumer_offsets} stays between runs. The cluster ends if its files are
+   * deleted, and when the user logs out if {@code XDG_RUNTIME_DIR} is set.
    *
    * <p>Cost: the cluster takes the memory of an embedded cluster, and a tenth of a processor. It
    * ends when it has been unused for the given time, when the machine has less than 5 % of its
