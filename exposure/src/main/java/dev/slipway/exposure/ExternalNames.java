@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * patch} and {@code delete} {@code services} in that namespace. The namespace must exist; Slipway
  * never creates, labels or deletes it. The Services are deleted with the exposure or the cluster.
  *
+ * <p>If you delete the cluster's namespace by hand, the Services stay. For the cluster {@code
+ * orders}, delete them with {@code kubectl delete services -n shop -l slipway.dev/alias-of=orders}.
+ *
  * <p>Objects are immutable: each option returns a copy.
  *
  * @see <a
@@ -73,6 +76,9 @@ public final class ExternalNames implements ExposureSpec {
    *
    * <p>An existing Service with that name that does not belong to this cluster is not changed, and
    * the deployment is rejected. Delete the Service when its clients can move to this cluster.
+   *
+   * <p>Clients of this name continue with the addresses that brokers advertise for the listener at
+   * the port that the clients connected to.
    *
    * @param name the name without its namespace, such as {@code old-kafka}
    * @throws IllegalStateException if the name is added twice

@@ -305,6 +305,9 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
    * class is used. This requires Kubernetes 1.22. Kubernetes does not allow changes to the class of
    * a Service.
    *
+   * <p>If a Service exists with another class, the deployment is refused before it changes
+   * anything. The error names the Services to delete first.
+   *
    * @throws IllegalStateException if it is already set
    */
   public LoadBalancerPerBroker loadBalancerClass(String name) {

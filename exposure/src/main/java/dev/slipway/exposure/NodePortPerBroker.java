@@ -28,6 +28,13 @@ import java.util.OptionalInt;
  * {@code NodeUtils.findAddress}. All brokers use the same type. Nodes that are not ready, cordoned
  * or virtual are ignored. A broker keeps its advertised address as long as a node has it.
  *
+ * <p>Brokers are assigned in turn to the Kubernetes nodes that match their placement, so that the
+ * loss of one Kubernetes node doesn't make all brokers unreachable. In a new cluster with volumes,
+ * and with racks or a spread, each broker then gets the address of its own Kubernetes node, so that
+ * the loss of a zone affects only the brokers there. With KRaft or in a secured cluster, this takes
+ * one more rolling restart. If an advertised Kubernetes node is gone, the next deployment assigns
+ * the broker's own Kubernetes node, or else one in the broker's zone.
+ *
  * <p>Objects are immutable: each option returns a copy. An option can be set once, and only one of
  * {@link #host}, {@link #hosts}, {@link #hostTemplate} and {@link #prefer}.
  *

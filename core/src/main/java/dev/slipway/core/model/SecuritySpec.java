@@ -10,6 +10,14 @@ import org.immutables.value.Value;
 /**
  * The security of a cluster. By default, all listeners use TLS, clients authenticate with
  * certificates, and Kafka denies each user what it isn't permitted.
+ *
+ * <p>The cluster's certificate authority uses EC keys (P-256), so {@code ssl.cipher.suites} needs a
+ * suite for ECDSA or for TLS 1.3. The common name of a certificate from cert-manager is its first
+ * DNS name; {@link ListenerSecuritySpec#hosts()} come first.
+ *
+ * <p>If brokers advertise the Kubernetes node that they run on, their certificate has the addresses
+ * of all Kubernetes nodes that match their placement. More than about 4,500 IPv4 or 1,500 IPv6
+ * addresses are refused, since Java clients would reject the certificate.
  */
 @Value.Immutable
 @SpecStyle
@@ -74,6 +82,11 @@ public abstract class SecuritySpec {
    * #MIGRATION_STAGES}. A deployment sets it in the stored specification, so that the next one can
    * continue after an interruption. It is ignored in a specification that you deploy. If
    * unspecified, 0: the cluster is completely secured.
+   *
+   * <p>In stage 1, nodes open temporary TLS listeners, and all ACLs are written; anonymous clients
+   * may still do everything. In stage 2, nodes connect to the temporary listeners. In stage 3, the
+   * regular listeners use TLS, and the ACLs apply to all clients. In stage 4, nodes connect to the
+   * regular listeners. A fifth rolling restart closes the temporary listeners.
    */
   @Value.Default
   public int migrationStage() {

@@ -14,6 +14,10 @@ import org.immutables.value.Value;
  *
  * <p>Names of topics, consumer groups and transactional ids can end with {@code *}, which stands
  * for all names that begin in the same way.
+ *
+ * <p>Kafka doesn't return passwords. So a deployment or a diff tests a password by logging in, but
+ * only if the password has changed in its Secret, or if Kafka's credential doesn't have Slipway's
+ * 4,097 SCRAM iterations.
  */
 @Value.Immutable
 @SpecStyle
@@ -25,6 +29,9 @@ public abstract class UserSpec {
   /**
    * The name of the user. Kafka's principal is {@code User:<name>} if it has a certificate or a
    * password.
+   *
+   * <p>The name has up to 64 letters, digits, dots, hyphens, underscores and at signs. In the name
+   * of the user's Secret, a name that isn't a DNS subdomain is converted and gets a hash.
    */
   @Format(TextFormat.USER_NAME) public abstract String name();
 

@@ -23,6 +23,15 @@ import java.util.regex.Pattern;
  * external clients stay in the mesh, but their ports accept plaintext: policies and telemetry still
  * apply to them, mutual TLS does not.
  *
+ * <p>Headless Services declare every port, since sidecars connect in plaintext to undeclared ports.
+ * They publish pods that aren't ready, since nodes become ready only after they have found each
+ * other. Pod annotations keep an installation's {@code excludeInboundPorts} from applying to the
+ * cluster. Running pods without these annotations are reported (MESH-013), but not restarted.
+ *
+ * <p>A ZooKeeper election can take up to twice {@code initLimit} longer than without a mesh: a
+ * sidecar accepts a follower's connection before the new leader listens, and the follower doesn't
+ * retry.
+ *
  * <p>Objects are immutable: each option returns a copy.
  *
  * @see <a href="https://istio.io/latest/docs/ops/deployment/application-requirements/">Istio:

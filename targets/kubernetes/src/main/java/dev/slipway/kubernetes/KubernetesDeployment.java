@@ -142,6 +142,11 @@ public final class KubernetesDeployment implements Deployment {
   /**
    * {@inheritDoc} It applies to the specification that was deployed last.
    *
+   * <p>A certificate of your own or of cert-manager is checked before brokers can read it. If its
+   * validity begins within two minutes, the call waits. If a broker refuses the certificate, the
+   * call fails and restores the previous certificate. Deployments and maintenance make these checks
+   * too.
+   *
    * @throws ApplyException if a given certificate is invalid, or another deployment is changing the
    *     cluster
    */

@@ -279,6 +279,27 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * For a namespace that does not exist, the dry run follows the creation of the namespace and
    * precedes every other change.
    *
+   * <p>A rejected dry run can therefore leave an empty namespace. Objects whose admission webhook
+   * supports no dry run are checked only when they are applied.
+   *
+   * <p>While a node isn't ready or external addresses are missing, topics, dynamic settings and
+   * users are changed through the running brokers. With ZooKeeper, a new partition needs as many
+   * running brokers as it has replicas. A new user gets its password only after the external
+   * addresses are assigned.
+   *
+   * <p>A broker that recovers its logs completes the recovery before it restarts. With KRaft, each
+   * restart waits up to 45 seconds until the other brokers have the current metadata. A restarted
+   * broker again leads the partitions that it led as their preferred replica. During a migration,
+   * Slipway changes the partition leaders of a broker that doesn't get back in sync. After the
+   * phase {@code KRAFT_BROKERS}, a broker whose replicas make no progress for a minute restarts
+   * once more.
+   *
+   * <p>To enlarge volumes, the StatefulSet is created again, with the fields of other field
+   * managers. Volumes that were kept from a deleted cluster keep their size. Once all pods have
+   * volumes, a topology spread changes from required to preferred, without a restart. The spread
+   * stays required if a patch changes it, and in manifests that were rendered before the volumes
+   * existed.
+   *
    * @throws InvalidPlanException if the specification can't be planned, or names ports of this
    *     machine that are in use; nothing was changed
    * @throws ApplyException if a permission is missing, an object does not belong to this cluster,
@@ -295,6 +316,9 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   /**
    * Deploys like {@link #deploy}, but only if its changes are exactly those that {@link #diff} has
    * returned. After an interruption, the remaining changes need an approval of their own.
+   *
+   * <p>The approval is checked while the Lease is held. The call also fails, and changes nothing,
+   * if it can't read Kafka although the diff could.
    *
    * @param approval the {@link Summary#approval()} of these changes
    * @throws ApplyException with the code {@code NOT_APPROVED} if the cluster or the specification
@@ -354,6 +378,10 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * account may patch them. The topics, settings and users of the running Kafka are compared
    * through the brokers that are ready. {@link Summary#notCompared()} has what couldn't be read.
    *
+   * <p>The steps include topics outside the specification that get further replicas. The plan's
+   * warnings are shown even if nothing changes. They affect neither {@link Changes#isEmpty()} nor
+   * the approval.
+   *
    * @throws InvalidPlanException if the specification can't be planned
    * @throws ApplyException if {@link #deploy} would refuse the change before it begins
    */
@@ -390,6 +418,9 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    * needs {@code list} of {@code nodes} and of {@code services} in all namespaces, and {@code get}
    * of the namespace. To find out whether Kubernetes nodes are reachable, this JVM connects to the
    * kubelet port of some of them.
+   *
+   * <p>The check of TLS passthrough needs {@code list} of {@code gateways} and {@code
+   * ingressclasses}.
    */
   @CheckReturnValue
   public WaysIn checkExposures(ClusterSpec spec) {
