@@ -11,7 +11,7 @@
   <artifactId>slipway-examples</artifactId>
 
   <name>Slipway Examples</name>
-  <description>What the README and the guides show, compiled and run.</description>
+  <description>Example programs, and the tests of the code in the manual.</description>
 
   <properties>
     <automatic.module.name>dev.slipway.examples</automatic.module.name>
@@ -109,7 +109,7 @@
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-tls</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
@@ -172,4 +172,41 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Runs an example; README.md has the commands. -->
+      <id>example</id>
+      <activation>
+        <property>
+          <name>example</name>
+        </property>
+      </activation>
+      <properties>
+        <example.args/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>example</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                  <commandlineArgs>-Dorg.slf4j.simpleLogger.defaultLogLevel=warn -classpath %classpath dev.slipway.examples.${example} ${example.args}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,4 +1,4 @@
-/** Examples from the README and the guides. Tests compile and run them. */
+/** Example programs. {@code examples/README.md} has their commands. */
 @NullMarked
 package dev.slipway.examples;
 

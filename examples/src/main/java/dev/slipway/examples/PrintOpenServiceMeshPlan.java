@@ -12,8 +12,8 @@ import dev.slipway.core.planning.Planner;
  * An example of ZooKeeper and Kafka in Open Service Mesh, described in {@code docs/mesh-osm.md}. It
  * prints the plan with the connections that the mesh allows.
  */
-public final class OsmGuide {
-  private OsmGuide() {}
+public final class PrintOpenServiceMeshPlan {
+  private PrintOpenServiceMeshPlan() {}
 
   /** Returns a cluster in two namespaces of the mesh, with one client. */
   public static ClusterSpec spec() {

@@ -11,8 +11,8 @@ import dev.slipway.core.planning.Planner;
  * An example of brokers that share one NodePort, each on its own Kubernetes node, described in
  * {@code docs/exposures.md}. It prints the plan with the addresses that each broker advertises.
  */
-public final class OneAddressGuide {
-  private OneAddressGuide() {}
+public final class PrintSharedNodePortPlan {
+  private PrintSharedNodePortPlan() {}
 
   /** Returns a cluster of three brokers with one port, each on its own labelled Kubernetes node. */
   public static ClusterSpec spec() {

@@ -13,8 +13,8 @@ import dev.slipway.core.planning.Planner;
  * An example of brokers with one NodePort each, described in {@code docs/exposures.md}. It prints
  * the plan for the Kubernetes node of a minikube, with the addresses that each broker advertises.
  */
-public final class StatefulSetGuide {
-  private StatefulSetGuide() {}
+public final class PrintNodePortPlan {
+  private PrintNodePortPlan() {}
 
   /** Returns a cluster of three brokers, each with its own port on every Kubernetes node. */
   public static ClusterSpec spec() {

@@ -15,8 +15,8 @@ import dev.slipway.core.planning.Planner;
  * An example of a cluster with metrics, Prometheus, dashboards and exposed ports, described in
  * {@code docs/monitoring.md}. It prints the plan with the ports and addresses.
  */
-public final class MonitoringGuide {
-  private MonitoringGuide() {}
+public final class PrintMonitoringPlan {
+  private PrintMonitoringPlan() {}
 
   /** Returns a cluster with all monitoring features. */
   public static ClusterSpec spec() {

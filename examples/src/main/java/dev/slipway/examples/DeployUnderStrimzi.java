@@ -6,21 +6,17 @@ import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.strimzi.StrimziApi;
 import dev.slipway.strimzi.StrimziDeployment;
-import dev.slipway.strimzi.StrimziResources;
 import dev.slipway.strimzi.StrimziTarget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.util.List;
 
 /**
  * An example of ZooKeeper and Kafka under Strimzi 0.45, described in {@code docs/strimzi.md}. It
- * prints the resources. With the argument {@code deploy}, it deploys them to the cluster of the
- * kubeconfig.
+ * deploys them to the Kubernetes cluster of the kubeconfig.
  */
-public final class StrimziGuide {
-  private StrimziGuide() {}
+public final class DeployUnderStrimzi {
+  private DeployUnderStrimzi() {}
 
   /** Returns a cluster with volumes, metrics, a lag exporter and NodePorts. */
   public static ClusterSpec spec() {
@@ -44,15 +40,12 @@ public final class StrimziGuide {
         .build();
   }
 
-  /** Prints or deploys the resources. */
+  /** Deploys and verifies the cluster. */
   public static void main(String[] arguments) {
-    if (!List.of(arguments).contains("deploy")) {
-      System.out.print(StrimziResources.manifests(spec(), StrimziApi.V1BETA2).toYaml());
-      return;
-    }
+
     try (KubernetesClient client = new KubernetesClientBuilder().build();
         StrimziDeployment kafka = StrimziTarget.of(client).deploy(spec())) {
-      System.out.println(kafka.verify());
+      System.out.println(kafka.verify().orThrow());
     }
   }
 }

@@ -12,8 +12,8 @@ import dev.slipway.core.planning.Planner;
  * An example of ZooKeeper and Kafka in Istio, described in {@code docs/mesh-istio.md}. It prints
  * the plan with the connections that the mesh allows.
  */
-public final class IstioGuide {
-  private IstioGuide() {}
+public final class PrintIstioPlan {
+  private PrintIstioPlan() {}
 
   /** Returns a cluster in one namespace of the mesh, with one client. */
   public static ClusterSpec spec() {

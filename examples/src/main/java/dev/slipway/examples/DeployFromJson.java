@@ -1,0 +1,33 @@
+package dev.slipway.examples;
+
+import dev.slipway.examples.platform.KafkaPlatform;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An example that deploys the specification of a tenant through a {@link KafkaPlatform}. */
+public final class DeployFromJson {
+  private DeployFromJson() {}
+
+  /**
+   * Deploys and verifies a cluster, and prints its bootstrap servers.
+   *
+   * @param arguments the file with the specification
+   */
+  public static void main(String[] arguments) throws IOException {
+    if (arguments.length != 1) {
+      throw new IllegalArgumentException(
+          "arguments: "
+              + List.of(arguments)
+              + " (expected: one file with a specification, such as examples/tenant.json)");
+    }
+    String document = Files.readString(Path.of(arguments[0]));
+    try (KubernetesClient client = new KubernetesClientBuilder().build();
+        KafkaPlatform platform = new KafkaPlatform(client)) {
+      System.out.println("bootstrap.servers=" + platform.provide(document));
+    }
+  }
+}
