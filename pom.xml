@@ -596,6 +596,13 @@
           </configuration>
           <executions>
             <execution>
+              <!-- The javadoc of all modules; docs/installation.md has the command. -->
+              <id>default-cli</id>
+              <configuration>
+                <overview>${maven.multiModuleProjectDirectory}/docs/overview.html</overview>
+              </configuration>
+            </execution>
+            <execution>
               <id>documentation</id>
               <phase>${phase.archives}</phase>
               <goals>

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * A page of Markdown. A comment above each block of Java decides how it is tested: {@code
  * compiled}, {@code run}, {@code tested}, {@code fails}, with the message in a block of text below
  * it, or {@code from} and a file of this repository, which is compiled elsewhere and has the same
- * lines.
+ * lines. A block below {@code file} and a path belongs to a project that {@code TutorialsTest}
+ * builds.
  */
 record Document(String name, String text) {
   private static final Pattern MARKED =
@@ -23,8 +24,8 @@ record Document(String name, String text) {
               + "(.*?)```(?:\\s*```text\\n"
               + "(.*?)```)?",
           Pattern.DOTALL);
-  private static final Pattern OTHER_LANGUAGE =
-      Pattern.compile("```(?!java\\n)\\w+\\n.*?```", Pattern.DOTALL);
+  private static final Pattern OTHER_BLOCK =
+      Pattern.compile("(?:<!-- file \\S+ -->\\n```|```(?!java\\n))\\w+\\n.*?```", Pattern.DOTALL);
   private static final Pattern UNMARKED = Pattern.compile("(?m)^```.*$|^ {4,}.*[;{]$");
 
   /** A block of code, with the way to test it and the expected result. */
@@ -47,7 +48,7 @@ record Document(String name, String text) {
           new Block(
               file.isPresent() ? "from" : marked.group(1),
               file,
-              new Snippet(name + ", block " + (blocks.size() + 1), marked.group(3)),
+              new Snippet(name + ", block " + (blocks.size() + 1), marked.group(3), false),
               Optional.ofNullable(marked.group(4)).map(String::stripTrailing)));
     }
     return blocks;
@@ -57,7 +58,7 @@ record Document(String name, String text) {
    * Returns lines that look like Java or begin a block of it, and that no comment marks for a test.
    */
   List<String> unmarked() {
-    String rest = OTHER_LANGUAGE.matcher(MARKED.matcher(text).replaceAll("")).replaceAll("");
+    String rest = OTHER_BLOCK.matcher(MARKED.matcher(text).replaceAll("")).replaceAll("");
     return UNMARKED.matcher(rest).results().map(line -> name + ": " + line.group()).toList();
   }
 }

@@ -23,7 +23,8 @@ final class DocumentedCode {
   static List<Document> documents() throws IOException {
     try (Stream<Path> top = Files.list(ROOT);
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(top, docs)
+      return Stream.of(top, docs, Stream.of(ROOT.resolve("examples/README.md")))
+          .flatMap(paths -> paths)
           .filter(path -> path.toString().endsWith(".md"))
           .sorted()
           .map(path -> Document.read(ROOT, path))
@@ -47,7 +48,8 @@ final class DocumentedCode {
             block ->
                 new Snippet(
                     ROOT.relativize(file).toString(),
-                    block.group(1).replaceAll("(?m)^ *\\* ?", "")));
+                    block.group(1).replaceAll("(?m)^ *\\* ?", ""),
+                    true));
   }
 
   /** Returns files with javadoc blocks in another form than {@link #javadoc} supports. */

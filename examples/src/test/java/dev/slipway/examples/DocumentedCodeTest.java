@@ -1,6 +1,7 @@
 package dev.slipway.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +78,15 @@ class DocumentedCodeTest {
       })
   void detectsUnmarkedCode(String text) {
     assertThat(new Document("page", text).unmarked()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster().kraft().kafka(1).build();", "System.out.println(spec);"})
+  void suppliesNothingToCodeOfPages(String code, @TempDir Path folder) throws IOException {
+    new Snippet("javadoc", code, true).compile(folder);
+
+    assertThatThrownBy(() -> new Snippet("page", code, false).compile(folder))
+        .isInstanceOf(AssertionError.class);
   }
 
   @Test

@@ -34,11 +34,11 @@ class DocumentedMethodsTest {
   static Stream<Arguments> tables() {
     return Stream.of(
         Arguments.of(Sentence.class, SPECIFICATION, "## Cluster"),
-        Arguments.of(ZooKeeperSpec.Builder.class, SPECIFICATION, "## Servers"),
-        Arguments.of(KraftSpec.Builder.class, SPECIFICATION, "## Servers"),
-        Arguments.of(KafkaSpec.Builder.class, SPECIFICATION, "## Servers"),
-        Arguments.of(TopicSpec.Builder.class, SPECIFICATION, "## Servers"),
-        Arguments.of(ResourcesSpec.Builder.class, SPECIFICATION, "## Servers"),
+        Arguments.of(ZooKeeperSpec.Builder.class, SPECIFICATION, "## Nodes"),
+        Arguments.of(KraftSpec.Builder.class, SPECIFICATION, "## Nodes"),
+        Arguments.of(KafkaSpec.Builder.class, SPECIFICATION, "## Nodes"),
+        Arguments.of(TopicSpec.Builder.class, SPECIFICATION, "## Nodes"),
+        Arguments.of(ResourcesSpec.Builder.class, SPECIFICATION, "## Nodes"),
         Arguments.of(PlacementSpec.Builder.class, SPECIFICATION, "### Placement"),
         Arguments.of(PodSpec.Builder.class, SPECIFICATION, "### Pods"),
         Arguments.of(UserSpec.Builder.class, "security.md", "## Users and permissions"));

@@ -11,6 +11,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -24,11 +26,14 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /**
- * A piece of code from the documentation: imports, then statements or members of a test class.
- * Statements are compiled into a method with access to {@link SnippetContext}, since javadoc omits
- * obvious declarations.
+ * A piece of code from the documentation: imports, then statements or a class.
+ *
+ * @param isJavadoc whether the code may use the imports and declarations of {@link SnippetContext},
+ *     and may be members of a test class. The code of a page gets nothing that it doesn't show.
  */
-record Snippet(String place, String code) {
+record Snippet(String place, String code, boolean isJavadoc) {
+  private static final Pattern DECLARATION =
+      Pattern.compile("(?m)^(?:public )?(?:final )?class (\\w+)");
   private static final String CLASS = "DocumentedCode";
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
@@ -70,7 +75,7 @@ record Snippet(String place, String code) {
       LauncherFactory.create()
           .execute(
               LauncherDiscoveryRequestBuilder.request()
-                  .selectors(DiscoverySelectors.selectClass(loader.loadClass(CLASS)))
+                  .selectors(DiscoverySelectors.selectClass(loader.loadClass(className())))
                   .build(),
               summary);
     }
@@ -106,12 +111,20 @@ record Snippet(String place, String code) {
     }
   }
 
+  private Optional<String> declaredClass() {
+    return isJavadoc
+        ? Optional.empty()
+        : DECLARATION.matcher(code).results().map(found -> found.group(1)).findFirst();
+  }
+
+  private String className() {
+    return declaredClass().orElse(CLASS);
+  }
+
   private JavaFileObject source() {
-    String imports = lines(true) + SnippetContext.IMPORTS;
-    String members = imports + "\npublic class " + CLASS + " {\n" + lines(false) + "\n}\n";
-    String text = hasMembers() ? members : statements(imports);
+    String text = declaredClass().isPresent() ? code : inClass();
     return new SimpleJavaFileObject(
-        URI.create("string:///" + CLASS + ".java"), JavaFileObject.Kind.SOURCE) {
+        URI.create("string:///" + className() + ".java"), JavaFileObject.Kind.SOURCE) {
       @Override
       public CharSequence getCharContent(boolean ignoreEncodingErrors) {
         return text;
@@ -119,14 +132,17 @@ record Snippet(String place, String code) {
     };
   }
 
-  private String statements(String imports) {
-    return imports
-        + "\npublic class "
-        + CLASS
-        + " extends dev.slipway.examples.SnippetContext {\n"
-        + "  public static void run() throws Exception {\n"
-        + lines(false)
-        + "\n  }\n}\n";
+  private String inClass() {
+    String imports = lines(true) + (isJavadoc ? SnippetContext.IMPORTS : "");
+    if (isJavadoc && hasMembers()) {
+      return "%spublic class %s {%n%s}".formatted(imports, CLASS, lines(false));
+    }
+    return "%spublic class %s extends %s {%npublic static void run() throws Exception {%n%s}}"
+        .formatted(
+            imports,
+            CLASS,
+            (isJavadoc ? SnippetContext.class : Object.class).getName(),
+            lines(false));
   }
 
   private String lines(boolean imports) {

@@ -28,10 +28,11 @@ import java.util.function.Consumer;
  * is needed.
  *
  * <p>Addresses are assigned after the Services are created. Brokers start without them. An address
- * is advertised, without a restart, as soon as it leads to the right broker from the machine that
- * deploys. Host names have priority over IP addresses. If an address changes later, the next
- * deployment advertises the new one, and {@code verify()} reports the difference until then. Two
- * brokers with the same address and port are rejected before the address is advertised.
+ * is advertised as soon as it leads to the right broker from the machine that deploys. With KRaft
+ * or in a secured cluster, the broker restarts for it. Host names have priority over IP addresses.
+ * If an address changes later, the next deployment advertises the new one, and {@code verify()}
+ * reports the difference until then. Two brokers with the same address and port are rejected before
+ * the address is advertised.
  *
  * <p>With {@link #hostTemplate} or {@link #hosts}, brokers advertise DNS names from their start
  * instead, and certificates need no addresses. Slipway creates no DNS records, but {@link
@@ -384,17 +385,20 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   /** Returns the annotations that {@link #annotation} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> annotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
+  public Map<String, String> annotations() {
     return Map.copyOf(annotations);
   }
 
   /** Returns the annotations that {@link #brokerAnnotation} has added, with their placeholders. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> brokerAnnotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
+  public Map<String, String> brokerAnnotations() {
     return brokerAnnotations;
   }
 
   /** Returns the annotations that {@link #bootstrapAnnotation} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> bootstrapAnnotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
+  public Map<String, String> bootstrapAnnotations() {
     return bootstrapAnnotations;
   }
 
@@ -425,17 +429,20 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   /** Returns the load balancer class, if one is set. */
-  @Format(TextFormat.LABEL_KEY) public Optional<String> loadBalancerClass() {
+  @Format(TextFormat.LABEL_KEY)
+  public Optional<String> loadBalancerClass() {
     return loadBalancerClass;
   }
 
   /** Returns the ranges of client addresses that may connect, or an empty list for all. */
-  @Format(TextFormat.CIDR) public List<String> sourceRanges() {
+  @Format(TextFormat.CIDR)
+  public List<String> sourceRanges() {
     return sourceRanges;
   }
 
   /** Returns the requested addresses, or an empty list for any. */
-  @Format(TextFormat.IP_ADDRESS) public List<String> addresses() {
+  @Format(TextFormat.IP_ADDRESS)
+  public List<String> addresses() {
     return addresses;
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,7 +24,19 @@ record ConsumerProject(String name) {
 
   /** Runs {@code mvn test} with these arguments, and checks that it runs tests and they pass. */
   void test(String... arguments) throws IOException, InterruptedException {
-    Path folder = TARGET.resolve("projects").resolve(name);
+    List<String> all = new ArrayList<>(List.of("test"));
+    all.addAll(List.of(arguments));
+    assertThat(run(all, Map.of())).containsPattern("Tests run: [1-9]");
+  }
+
+  Path folder() {
+    return TARGET.resolve("projects").resolve(name);
+  }
+
+  /** Runs Maven, checks that it succeeds, and returns its output. */
+  String run(List<String> arguments, Map<String, String> environment)
+      throws IOException, InterruptedException {
+    Path folder = folder();
     Path log = folder.resolve("build.log");
     String jvm = System.getProperty("consumers.jvm");
     List<String> command =
@@ -34,22 +47,22 @@ record ConsumerProject(String name) {
                 "-ntp",
                 "--settings=" + TARGET.resolve("projects/settings.xml"),
                 "-Dmaven.repo.local=" + TARGET.resolve("local-repository"),
-                "-DargLine=" + jvm,
-                "test"));
-    command.addAll(List.of(arguments));
+                "-DargLine=" + jvm));
+    command.addAll(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
-    builder.environment().put("MAVEN_OPTS", jvm);
+    builder.environment().putAll(environment);
+    builder.environment().put("MAVEN_OPTS", jvm + " -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8");
     Process maven = builder.start();
     if (!maven.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
       maven.descendants().forEach(ProcessHandle::destroyForcibly);
       maven.destroyForcibly().waitFor();
     }
-    String output = Files.readString(log, StandardCharsets.ISO_8859_1);
+    String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
     assertThat(maven.exitValue()).as("exit code of %s:%n%s", command, output).isZero();
-    assertThat(output).containsPattern("Tests run: [1-9]");
+    return output;
   }
 }
