@@ -1,4 +1,4 @@
-/** Compares the versions of servers. */
+/** Finds and compares the versions of servers. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {

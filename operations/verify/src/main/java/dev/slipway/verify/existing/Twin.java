@@ -3,6 +3,7 @@ package dev.slipway.verify.existing;
 import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.version.KafkaJars;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
@@ -13,8 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.file.FileVisitOption;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,8 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,9 +31,6 @@ import java.util.stream.Stream;
 public final class Twin {
   private static final int BROKERS = 3;
   private static final String SERVERS = "META-INF/slipway/server-bundle.properties";
-
-  private static final Pattern SERVER_JAR =
-      Pattern.compile("kafka_2\\.1\\d-(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})\\.jar");
 
   private final ClusterSpec original;
   private final ClusterSpec spec;
@@ -161,11 +155,9 @@ public final class Twin {
     if (folder.isEmpty()) {
       return List.of();
     }
-    try (Stream<Path> files = Files.walk(Path.of(folder), 3, FileVisitOption.FOLLOW_LINKS)) {
-      return files
-          .map(file -> SERVER_JAR.matcher(String.valueOf(file.getFileName())))
-          .filter(Matcher::matches)
-          .map(jar -> jar.group(1))
+    try {
+      return KafkaJars.search(Path.of(folder)).stream()
+          .flatMap(jars -> jars.versions().keySet().stream())
           .toList();
     } catch (IOException reportedByTheTarget) {
       return List.of();

@@ -308,9 +308,10 @@ final class Rules {
                       BASE + "core.probe.SecurityRequests",
                       BASE + "core.probe.Pem",
                       BASE + "core.probe.ZooKeeperClient",
+                      BASE + "core.internal.version.KafkaJars",
                       BASE + "core.configuration.UserFile",
                       BASE + "core.configuration.UserFolder"))
-                  .as("neither connect to nodes nor read the user's file"))
+                  .as("neither connect to nodes nor read the user's files"))
           .should()
           // A Path names a file, like a string, and opens none. The other two convert text.
           .dependOnClassesThat(

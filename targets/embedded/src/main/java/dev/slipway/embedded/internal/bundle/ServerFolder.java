@@ -2,20 +2,17 @@ package dev.slipway.embedded.internal.bundle;
 
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.version.KafkaJars;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -26,9 +23,6 @@ import java.util.zip.ZipFile;
  * @param jars the jars that a node needs, in the order of their names
  */
 record ServerFolder(String version, List<Path> jars) {
-  private static final Pattern OF_KAFKA =
-      Pattern.compile(
-          "kafka(?:_2\\.1\\d|-(?:clients|metadata|raft|server|server-common|storage|group-coordinator))-(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})\\.jar");
   private static final Version OLDEST = new Version(3, 3, 0);
 
   /**
@@ -78,21 +72,15 @@ record ServerFolder(String version, List<Path> jars) {
    */
   static List<ServerFolder> read(Path folder) {
     try {
-      List<ServerFolder> found = new ArrayList<>();
       if (!Files.isDirectory(folder)) {
         throw Files.exists(folder)
             ? invalid(folder, "a file", "a folder", "unpack a distribution, and name its folder")
             : invalid(folder, "no such folder", "the jars of Kafka's servers", FIX);
       }
-      for (Path one : hasKafka(folder) ? List.of(folder) : files(folder)) {
-        if (hasKafka(one)) {
-          found.add(
-              of(jars(one).stream().anyMatch(ServerFolder::isOfKafka) ? one : one.resolve("libs")));
-        }
-      }
+      List<ServerFolder> found = KafkaJars.search(folder).stream().map(ServerFolder::of).toList();
       if (found.isEmpty()) {
         List<String> others =
-            jars(folder).stream()
+            KafkaJars.in(folder).jars().stream()
                 .map(ServerFolder::name)
                 .sorted(Comparator.comparing(name -> !name.startsWith("kafka")))
                 .toList();
@@ -108,44 +96,20 @@ record ServerFolder(String version, List<Path> jars) {
     }
   }
 
-  private static boolean hasKafka(Path folder) throws IOException {
-    return Stream.concat(jars(folder).stream(), jars(folder.resolve("libs")).stream())
-        .anyMatch(ServerFolder::isOfKafka);
-  }
-
-  private static boolean isOfKafka(Path jar) {
-    return OF_KAFKA.matcher(name(jar)).matches();
-  }
-
-  private static List<Path> jars(Path folder) throws IOException {
-    return Files.isDirectory(folder)
-        ? files(folder).stream().filter(file -> name(file).endsWith(".jar")).toList()
-        : List.of();
-  }
-
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.sorted().toList();
-    }
-  }
-
   static String name(Path file) {
     return String.valueOf(file.getFileName());
   }
 
-  private static ServerFolder of(Path folder) throws IOException {
+  private static ServerFolder of(KafkaJars found) {
+    Path folder = found.folder();
     List<Path> jars =
-        jars(folder).stream()
+        found.jars().stream()
             .filter(
                 jar ->
                     !UNUSED.matcher(name(jar)).matches()
                         && !OF_ARTIFACT.matcher(name(jar)).matches())
             .toList();
-    Map<String, String> versions = new TreeMap<>();
-    jars.stream()
-        .map(jar -> OF_KAFKA.matcher(name(jar)))
-        .filter(Matcher::matches)
-        .forEach(name -> versions.put(name.group(1), name.group()));
+    Map<String, String> versions = found.versions();
     List<String> servers =
         jars.stream().map(ServerFolder::name).filter(name -> name.startsWith("kafka_2.")).toList();
     if (versions.size() > 1 || servers.size() > 1) {
