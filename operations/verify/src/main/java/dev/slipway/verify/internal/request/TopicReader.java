@@ -24,6 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads topics, in several requests if there are many. Clients may delete topics meanwhile. */
@@ -60,6 +61,13 @@ public record TopicReader(KafkaRequests kafka) {
     Map<String, Response<TopicDescription>> responses = new TreeMap<>();
     kafka.forEachResponse(Batches.of(topics), topic -> topic, this::request, responses::put);
     return responses;
+  }
+
+  /**
+   * Describes a topic, and waits for it, since a broker may receive it later than the controller.
+   */
+  public TopicDescription describe(String topic) {
+    return kafka.retry(RetriableException.class, () -> kafka.await(request(topic))).get();
   }
 
   /** Describes topics, all of which have to exist. */

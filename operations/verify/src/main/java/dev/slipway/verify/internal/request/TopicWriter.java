@@ -19,7 +19,6 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -128,14 +127,7 @@ public record TopicWriter(KafkaRequests kafka) {
     if (topic.replicasAssignments() != null) {
       return topic.replicasAssignments().size();
     }
-    return describe(topic.name()).partitions().size();
-  }
-
-  /** Describes a topic that a broker may receive later than the controller. */
-  public TopicDescription describe(String topic) {
-    return kafka
-        .retry(RetriableException.class, () -> kafka.await(new TopicReader(kafka).request(topic)))
-        .get();
+    return new TopicReader(kafka).describe(topic.name()).partitions().size();
   }
 
   /** Raises the numbers of partitions, and waits until all partitions accept records. */
@@ -163,7 +155,8 @@ public record TopicWriter(KafkaRequests kafka) {
         Response<Void> response = Objects.requireNonNull(responses.get(topic.getKey()));
         // The client repeats a request after a timeout, and Kafka then refuses what it has done.
         if (!response.is(InvalidPartitionsException.class)
-            || describe(topic.getKey()).partitions().size() != topic.getValue()) {
+            || new TopicReader(kafka).describe(topic.getKey()).partitions().size()
+                != topic.getValue()) {
           response.get("partitions can't be added to " + topic.getKey());
         }
       }

@@ -92,10 +92,9 @@ public final class AdminCommands {
   }
 
   private static void checkPartitions(KafkaRequests kafka, NewTopic wanted, List<String> problems) {
-    TopicWriter writer = new TopicWriter(kafka);
-    int partitions = writer.describe(wanted.name()).partitions().size();
+    int partitions = new TopicReader(kafka).describe(wanted.name()).partitions().size();
     if (partitions == wanted.numPartitions()) {
-      writer.awaitLeaders(TopicReader.partitions(wanted.name(), partitions));
+      new TopicWriter(kafka).awaitLeaders(TopicReader.partitions(wanted.name(), partitions));
     } else {
       problems.add(
           "topic '%s' exists with %d partitions (expected: %d); delete it, or set %d"
