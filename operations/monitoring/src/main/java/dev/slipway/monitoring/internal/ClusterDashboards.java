@@ -43,7 +43,7 @@ public final class ClusterDashboards {
             .build();
     String namespace = plan.spec().namespaces().kafka();
     Map<String, String> files = new TreeMap<>();
-    for (Dashboard dashboard : new ClusterDashboards(plan).all()) {
+    for (Dashboard dashboard : of(plan)) {
       try {
         files.put(
             // Names contain no dots, so each cluster has its own files.

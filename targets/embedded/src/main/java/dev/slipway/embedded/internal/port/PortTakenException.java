@@ -5,15 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Thrown if a requested port is in use. */
 final class PortTakenException extends RuntimeException {
-
-  private final int port;
-
   PortTakenException(int port, String holder, @Nullable Throwable cause) {
     super(
         "port: %d (expected: a free port on 127.0.0.1); it is used by %s: end that, set another port, or leave the port out"
             .formatted(port, holder),
         cause);
-    this.port = port;
   }
 
   /**
@@ -22,9 +18,5 @@ final class PortTakenException extends RuntimeException {
    */
   static boolean explains(BindException refusal) {
     return String.valueOf(refusal.getMessage()).contains("in use");
-  }
-
-  int port() {
-    return port;
   }
 }

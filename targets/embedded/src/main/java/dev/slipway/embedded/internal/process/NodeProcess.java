@@ -74,10 +74,6 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  String name() {
-    return child.name();
-  }
-
   public long pid() {
     return process.pid();
   }
@@ -102,10 +98,6 @@ public final class NodeProcess implements AutoCloseable {
 
   boolean isAlive() {
     return process.isAlive();
-  }
-
-  Path hostLog() {
-    return child.hostLog();
   }
 
   /**
