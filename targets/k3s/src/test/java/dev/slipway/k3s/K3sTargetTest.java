@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.junit5.SlipwayCluster;
@@ -92,8 +93,10 @@ class K3sTargetTest {
     importEmptyImage();
 
     assertThatThrownBy(() -> K3sTarget.create(EMPTY_IMAGE))
-        .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining("Target k3s: the container did not become a Kubernetes cluster: ");
+        .isInstanceOfSatisfying(
+            NotReadyException.class,
+            e -> assertThat(e.code()).isEqualTo(FailureCode.TARGET_UNAVAILABLE))
+        .hasMessageContaining("the container");
   }
 
   /**

@@ -1,7 +1,9 @@
 package dev.slipway.k3s;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
@@ -11,8 +13,9 @@ class WithoutDockerTest {
   @Test
   void reportsMissingDockerEngine() {
     assertThatThrownBy(K3sTarget::create)
-        .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining("Target k3s: no Docker engine responds")
-        .hasMessageContaining("fix: start Docker");
+        .isInstanceOfSatisfying(
+            NotReadyException.class,
+            e -> assertThat(e.code()).isEqualTo(FailureCode.TARGET_UNAVAILABLE))
+        .hasMessageContaining("no Docker engine");
   }
 }

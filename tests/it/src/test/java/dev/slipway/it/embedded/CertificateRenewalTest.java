@@ -1,6 +1,7 @@
 package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +16,7 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.Credentials;
@@ -156,6 +158,7 @@ class CertificateRenewalTest {
                             stored::add,
                             Duration.ofSeconds(1)))
             .isInstanceOf(NotReadyException.class)
+            .satisfies(hasCode(FailureCode.CREDENTIALS_UNAVAILABLE))
             .hasMessageContainingAll(
                 "the former ones are restored",
                 "CLIENT of broker 0: serial number " + before.get(0).toString(16));

@@ -1,10 +1,12 @@
 package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -122,7 +124,9 @@ class DataFolderTest {
             .kraft()
             .kafka(kafka -> kafka.brokers(3).setting("metric.reporters", "com.example.None"))
             .build();
-    assertThatThrownBy(() -> target.deploy(failing)).isInstanceOf(NotReadyException.class);
+    assertThatThrownBy(() -> target.deploy(failing))
+        .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY));
 
     assertThat(temp.resolve("failing-broker-0/node.log")).content().contains("com.example.None");
     assertThat(temp.resolve("failing-broker-0/data")).doesNotExist();
@@ -185,6 +189,7 @@ class DataFolderTest {
             .build();
     assertThatThrownBy(() -> target.deploy(failing))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("com.example.None");
     // The nodes of the failed deployment never used the data, so the older specification is still
     // accepted.

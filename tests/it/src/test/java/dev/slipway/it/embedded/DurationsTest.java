@@ -1,6 +1,7 @@
 package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,7 @@ import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -196,7 +198,9 @@ class DurationsTest {
 
     assertThatThrownBy(() -> target.deploy(SPEC).close())
         .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining("within");
+        .hasMessageContaining("within")
+        // The limit can pass before the nodes are started.
+        .satisfies(hasCode(FailureCode.TIMED_OUT, FailureCode.NODES_NOT_READY));
   }
 
   @ParameterizedTest

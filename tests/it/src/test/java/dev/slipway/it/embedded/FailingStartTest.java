@@ -1,10 +1,12 @@
 package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -66,7 +68,7 @@ class FailingStartTest {
 
     NotReadyException e = failure(layout.target().readyWithin(LONG), spec);
 
-    assertThat(e).hasMessageStartingWith("Cluster 'refusing' did not start");
+    assertThat(e).hasMessageContaining("Cluster 'refusing'");
     assertThat(e.failures())
         .isNotEmpty()
         .allSatisfy(
@@ -157,7 +159,7 @@ class FailingStartTest {
 
     NotReadyException e = failure(layout.target().readyWithin(Duration.ofMillis(300)), spec);
 
-    assertThat(e).hasMessageStartingWith("Cluster 'slow' did not start within PT0.3S");
+    assertThat(e).hasMessageContainingAll("Cluster 'slow'", "PT0.3S");
     assertThat(e.failures())
         .extracting(NotReadyException.NodeFailure::node)
         .contains("slow-broker-0");
@@ -167,13 +169,16 @@ class FailingStartTest {
   }
 
   private static NotReadyException failure(EmbeddedTarget target, ClusterSpec spec) {
-    return catchThrowableOfType(
-        NotReadyException.class,
-        () -> {
-          try (EmbeddedDeployment kafka = target.deploy(spec)) {
-            throw new AssertionError("deployed: " + kafka);
-          }
-        });
+    NotReadyException failure =
+        catchThrowableOfType(
+            NotReadyException.class,
+            () -> {
+              try (EmbeddedDeployment kafka = target.deploy(spec)) {
+                throw new AssertionError("deployed: " + kafka);
+              }
+            });
+    assertThat(failure).satisfies(hasCode(FailureCode.NODES_NOT_READY));
+    return failure;
   }
 
   /** Creates a Java home whose {@code java} starts only once a file exists. */

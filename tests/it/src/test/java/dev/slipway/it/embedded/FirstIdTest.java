@@ -3,6 +3,7 @@ package dev.slipway.it.embedded;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.it.embedded.MigratedClusters.assertFilled;
 import static dev.slipway.it.embedded.MigratedClusters.fill;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -84,9 +85,8 @@ class FirstIdTest {
                                 .firstId(5)
                                 .topic("orders", topic -> topic.setting("no.such.setting", "1")))
                     .deployTo(EmbeddedTarget.create()))
-        .isInstanceOfSatisfying(
-            ProvisioningException.class,
-            failure -> assertThat(failure.code()).isEqualTo(FailureCode.KAFKA_REFUSED))
+        .isInstanceOf(ProvisioningException.class)
+        .satisfies(hasCode(FailureCode.KAFKA_REFUSED))
         .hasRootCauseInstanceOf(RequestRefusedException.class)
         .hasMessageContaining("no.such.setting");
   }

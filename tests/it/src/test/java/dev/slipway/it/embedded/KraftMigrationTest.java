@@ -6,6 +6,7 @@ import static dev.slipway.it.embedded.MigratedClusters.assertFilled;
 import static dev.slipway.it.embedded.MigratedClusters.fill;
 import static dev.slipway.it.embedded.MigratedClusters.reelect;
 import static dev.slipway.it.embedded.MigratedClusters.until;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +23,7 @@ import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.ZooKeeperClient;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
@@ -214,6 +216,7 @@ class KraftMigrationTest {
               new MetadataStores(kafka.plan(), access, TimeLimit.in(Duration.ofSeconds(1)))
                   ::awaitPhase)
           .isInstanceOf(NotReadyException.class)
+          .satisfies(hasCode(FailureCode.MIGRATION_INCOMPLETE))
           .hasMessageContaining("quotas: clients/stray producer_byte_rate is only in ZooKeeper");
     }
   }

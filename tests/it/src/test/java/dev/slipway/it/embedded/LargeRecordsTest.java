@@ -1,12 +1,14 @@
 package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
@@ -141,6 +143,7 @@ class LargeRecordsTest {
               }
             });
 
+    assertThat(e).satisfies(hasCode(FailureCode.NODES_NOT_READY));
     assertThat(e.getMessage()).contains("OutOfMemoryError: Java heap space");
   }
 

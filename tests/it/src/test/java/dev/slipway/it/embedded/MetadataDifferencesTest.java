@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.it.embedded.MigratedClusters.assertFilled;
 import static dev.slipway.it.embedded.MigratedClusters.fill;
 import static dev.slipway.it.embedded.MigratedClusters.until;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -20,6 +21,7 @@ import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.ZooKeeperClient;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
@@ -145,6 +147,7 @@ class MetadataDifferencesTest {
     Files.writeString(damaged, "no log of transactions");
     assertThatThrownBy(() -> target.discardMetadataDifferences().deploy(ZOOKEEPER))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("differing-zookeeper-0");
     assertThat(folder).isDirectoryNotContaining(KEPT);
     Files.delete(damaged);
@@ -153,6 +156,7 @@ class MetadataDifferencesTest {
     Files.writeString(folder.resolve("differing-controller-0/data/meta.properties"), "version=7");
     assertThatThrownBy(() -> target.deploy(ZOOKEEPER))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.MIGRATION_INCOMPLETE))
         .hasMessageContaining("discardMetadataDifferences()");
 
     try (EmbeddedDeployment kafka = target.discardMetadataDifferences().deploy(ZOOKEEPER);

@@ -1,10 +1,12 @@
 package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedNode;
@@ -101,7 +103,9 @@ class ProcessPerNodeTest {
     broker.stop();
 
     Thread.currentThread().interrupt();
-    assertThatThrownBy(broker::start).isInstanceOf(NotReadyException.class);
+    assertThatThrownBy(broker::start)
+        .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.INTERRUPTED));
     assertThat(Thread.interrupted()).isTrue();
     broker.start();
 

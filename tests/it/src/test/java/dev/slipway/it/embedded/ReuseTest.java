@@ -2,11 +2,13 @@ package dev.slipway.it.embedded;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.embedded.EmbeddedDeployment;
@@ -228,8 +230,10 @@ class ReuseTest {
       Thread.currentThread().interrupt();
       assertThatThrownBy(() -> deploy(spec))
           .isInstanceOf(NotReadyException.class)
-          .hasMessageContaining("interrupted");
-      assertThatThrownBy(() -> kafka.broker(1).stop()).isInstanceOf(NotReadyException.class);
+          .satisfies(hasCode(FailureCode.INTERRUPTED));
+      assertThatThrownBy(() -> kafka.broker(1).stop())
+          .isInstanceOf(NotReadyException.class)
+          .satisfies(hasCode(FailureCode.INTERRUPTED));
       assertThat(Thread.interrupted()).isTrue();
 
       Until.met(() -> kafka.broker(1).state() == ClusterNode.State.STOPPED);
@@ -439,11 +443,13 @@ class ReuseTest {
       try (EmbeddedDeployment other = deploy(spec)) {
         assertThatThrownBy(() -> other.broker(1).stop())
             .isInstanceOf(NotReadyException.class)
+            .satisfies(hasCode(FailureCode.NODES_NOT_READY))
             .hasStackTraceContaining("by 1 other run");
       }
       kafka.broker(1).stop();
       assertThatThrownBy(() -> deploy(spec))
           .isInstanceOf(NotReadyException.class)
+          .satisfies(hasCode(FailureCode.NODES_NOT_READY))
           .hasStackTraceContaining("broker-1 is not running");
     }
 
@@ -515,6 +521,7 @@ class ReuseTest {
     try (EmbeddedDeployment other = deploy(spec)) {
       assertThatThrownBy(kafka::closeAndKeep)
           .isInstanceOf(NotReadyException.class)
+          .satisfies(hasCode(FailureCode.NODES_NOT_READY))
           .hasStackTraceContaining("by 1 other run");
       other.verify().orThrow();
     }

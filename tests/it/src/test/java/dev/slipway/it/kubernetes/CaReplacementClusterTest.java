@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.exposure.Exposures.portForward;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.it.embedded.SecuredClusters;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -80,7 +82,8 @@ class CaReplacementClusterTest {
       Map<String, Object> former = kafka.clientSettings("billing");
       assertThatThrownBy(() -> target.deploy(generations(spec, 2, 1)))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("complete three deployments");
+          .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
+          .hasMessageContaining("trustedCaGeneration");
 
       target.deploy(generations(spec, 1, 2)).close();
       target.deploy(generations(spec, 2, 1)).close();

@@ -1,11 +1,13 @@
 package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.Repeat;
@@ -90,12 +92,13 @@ class ConcurrentDeploymentsClusterTest {
 
       assertThatThrownBy(() -> second.deploy(spec(1)))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("is being changed by " + System.getProperty("user.name") + "@")
-          .hasMessageContaining("process " + ProcessHandle.current().pid())
-          .hasMessageContaining("nothing was changed");
+          .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+          .hasMessageContainingAll(
+              System.getProperty("user.name") + "@", "process " + ProcessHandle.current().pid());
       assertThatThrownBy(() -> second.attach(NAME).delete())
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("is being changed by");
+          .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+          .hasMessageContaining("another change");
 
       assertThat(secondClient.writes()).isZero();
       one.get().close();
@@ -141,7 +144,8 @@ class ConcurrentDeploymentsClusterTest {
 
     assertThatThrownBy(() -> target.deploy(spec(1)))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("the Lease was lost to a robber");
+        .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+        .hasMessageContaining("lost to a robber");
     real.client().leases().inNamespace(NAME).delete();
     target().deploy(spec(0)).close();
   }
@@ -169,7 +173,7 @@ class ConcurrentDeploymentsClusterTest {
 
     assertThatThrownBy(() -> target().deploy(spec))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("nothing was changed")
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("ConfigMap appliers/appliers-broker")
         .hasMessageContaining("\"somebody\"")
         .hasMessageContaining(".data." + PROPERTIES)
@@ -243,7 +247,7 @@ class ConcurrentDeploymentsClusterTest {
 
     assertThatThrownBy(() -> target().deploy(cluster("not-ours").zookeeper(1).kafka(1).build()))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("Namespace not-ours: it exists and does not belong to this cluster")
-        .hasMessageContaining("inExistingNamespaces");
+        .satisfies(hasCode(FailureCode.NOT_OWNED))
+        .hasMessageContainingAll("Namespace not-ours", "inExistingNamespaces");
   }
 }

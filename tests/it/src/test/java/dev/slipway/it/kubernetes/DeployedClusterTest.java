@@ -3,12 +3,14 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.render.OwnerObject;
@@ -110,6 +112,7 @@ class DeployedClusterTest {
     }
     assertThatThrownBy(() -> target().attach("nobody"))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.NOT_FOUND))
         .hasMessageContaining("nobody-slipway");
   }
 
@@ -122,7 +125,7 @@ class DeployedClusterTest {
 
     assertThatThrownBy(() -> target().deploy(persistent))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("nothing was changed")
+        .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
         .hasMessageContaining("StatefulSet standing/standing-broker");
     assertThat(real.writes()).isEqualTo(written);
   }

@@ -4,11 +4,13 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.exposure.Exposures.portForward;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -241,7 +243,8 @@ class DiffClusterTest {
     try (KubernetesDeployment first = real.target().deploy(before)) {
       assertThatThrownBy(() -> real.target().deploy(after))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("the only ZooKeeper server has to restart and has no volume");
+          .satisfies(hasCode(FailureCode.DATA_AT_RISK))
+          .hasMessageContaining("only ZooKeeper server");
       first.verify(Until.LIMIT).orThrow();
     }
   }
@@ -274,7 +277,8 @@ class DiffClusterTest {
 
     assertThatThrownBy(() -> real.target().deploy(withChangedController(before)))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("the only controller has to restart and has no volume");
+        .satisfies(hasCode(FailureCode.DATA_AT_RISK))
+        .hasMessageContaining("only controller");
   }
 
   private static ClusterSpec withChangedController(ClusterSpec spec) {

@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,8 +91,8 @@ class DisturbedChangesClusterTest {
               && changes.toString().contains("Topic clicks: replicas 2 → 3");
         });
     assertThatThrownBy(() -> real.target().deployApproved(SPEC, undisturbed))
-        .isInstanceOfSatisfying(
-            ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.NOT_APPROVED));
+        .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.NOT_APPROVED));
   }
 
   private ClusterSpec createsTopicWhileBrokerLags(

@@ -2,12 +2,14 @@ package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.externalNames;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.dsl.MeshlessSentence;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -144,9 +146,8 @@ class ExternalNamesClusterTest {
 
     assertThatThrownBy(() -> target().deploy(spec))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining(
-            "Service aliased-partners/taken: it exists and does not belong to this cluster")
-        .hasMessageContaining("fix: delete them when their clients are to use this cluster");
+        .satisfies(hasCode(FailureCode.NOT_OWNED))
+        .hasMessageContainingAll("Service aliased-partners/taken", "delete them");
 
     assertThat(real.writes()).isEqualTo(before);
     assertThat(real.client().resource(unmanaged).get()).isEqualTo(unmanaged);
@@ -205,8 +206,8 @@ class ExternalNamesClusterTest {
         .containsOnly("namespace aliased-missing does not exist");
     assertThatThrownBy(() -> target().deploy(spec))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining(
-            "nothing was changed\n  - namespace aliased-missing does not exist\n");
+        .satisfies(hasCode(FailureCode.NOT_FOUND))
+        .hasMessageContaining("namespace aliased-missing");
     assertThat(real.client().namespaces().withName("aliased-nowhere").get()).isNull();
     assertThat(real.client().namespaces().withName("aliased-missing").get()).isNull();
   }

@@ -3,6 +3,7 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -60,6 +62,7 @@ class FaultsClusterTest {
     TimedOut.assertError(
         target(),
         spec,
+        FailureCode.NODES_NOT_READY,
         error -> {
           error
               .hasMessageContaining("fault-pull-broker-0")
@@ -95,6 +98,7 @@ class FaultsClusterTest {
 
     assertThatThrownBy(() -> target.deploy(spec))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("can't serve")
         .hasMessageContaining("InvalidImageName");
   }
@@ -110,6 +114,7 @@ class FaultsClusterTest {
     real.registerNamespace(spec.name());
     assertThatThrownBy(() -> target().deploy(spec))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("fault-setting-broker-0")
         .hasMessageContaining("can't serve")
         .hasMessageContaining("the broker refuses its settings")
@@ -148,6 +153,7 @@ class FaultsClusterTest {
 
     assertThatThrownBy(() -> target().deploy(spec))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("can't serve")
         .hasMessageContaining("exceeded quota: no-pod");
     assertProgressContains("exceeded quota");
@@ -166,6 +172,7 @@ class FaultsClusterTest {
         DenyingWebhook.of(real.client(), "fault-webhook", "not on a Thursday", folder)) {
       assertThatThrownBy(() -> target().deploy(spec))
           .isInstanceOf(NotReadyException.class)
+          .satisfies(hasCode(FailureCode.NODES_NOT_READY))
           .hasMessageContaining("can't serve")
           .hasMessageContaining("denied the request: not on a Thursday");
       assertProgressContains("denied the request");
@@ -217,6 +224,7 @@ class FaultsClusterTest {
 
     assertThatThrownBy(() -> injecting.deploy(spec))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("can't serve")
         .hasMessageContaining("violates PodSecurity")
         .hasMessageContaining("istio-cni");
@@ -254,6 +262,7 @@ class FaultsClusterTest {
     TimedOut.assertError(
         target(),
         spec,
+        FailureCode.NODES_NOT_READY,
         error ->
             error
                 .hasMessageContaining("fault-place-broker-0")
@@ -283,6 +292,7 @@ class FaultsClusterTest {
     TimedOut.assertError(
         target,
         cluster("fault-quorum").zookeeper(3).kafka(1).build(),
+        FailureCode.NODES_NOT_READY,
         error ->
             error
                 .hasMessageContaining("fault-quorum-zookeeper-0: it runs, but is not ready yet")
@@ -299,6 +309,7 @@ class FaultsClusterTest {
     TimedOut.assertError(
         target().clusterDomain("corp.example"),
         spec,
+        FailureCode.NODES_NOT_READY,
         error -> {
           error
               .hasMessageContaining("fault-domain-zookeeper.fault-domain.svc.corp.example")
@@ -319,10 +330,8 @@ class FaultsClusterTest {
 
     assertThatThrownBy(() -> target().deploy(spec))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("nothing was changed")
-        .hasMessageContaining("fault-port-broker-1-external")
-        .hasMessageContaining("nodePort 29001 (expected: within 30000-32767")
-        .hasMessageContaining("set another port");
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
+        .hasMessageContainingAll("fault-port-broker-1-external", "nodePort 29001", "30000-32767");
     assertThat(real.client().namespaces().withName("fault-port").get()).isNull();
     assertThatThrownBy(() -> target().nodePorts(30_000, 32_767).deploy(spec))
         .isInstanceOf(InvalidPlanException.class)
@@ -348,8 +357,8 @@ class FaultsClusterTest {
 
     assertThatThrownBy(() -> target().deploy(spec))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("volumes of 1 brokers were kept, but none of ZooKeeper")
-        .hasMessageContaining("nothing was changed");
+        .satisfies(hasCode(FailureCode.DATA_AT_RISK))
+        .hasMessageContainingAll("1 brokers", "none of ZooKeeper");
     assertThat(real.writes()).isEqualTo(written);
 
     ClusterSpec withoutMemory =
@@ -357,6 +366,8 @@ class FaultsClusterTest {
             .zookeeper(1)
             .kafka(kafka -> kafka.brokers(1).storage(persistent("1Gi")))
             .build();
-    assertThatThrownBy(() -> target().deploy(withoutMemory)).isInstanceOf(ApplyException.class);
+    assertThatThrownBy(() -> target().deploy(withoutMemory))
+        .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.DATA_AT_RISK));
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.it.kubernetes;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -326,9 +327,8 @@ class ForeignClusterTest {
     ExistingCluster unknown = as("unknown", USERS);
 
     assertThatThrownBy(unknown::read)
-        .isInstanceOfSatisfying(
-            NotReadyException.class,
-            failure -> assertThat(failure.code()).isEqualTo(FailureCode.KAFKA_REFUSED));
+        .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.KAFKA_REFUSED));
     assertThat(unknown.verify().failures())
         .singleElement()
         .asString()

@@ -2,9 +2,11 @@ package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.mesh.istio.Istio.istio;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.KubernetesTarget;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +31,7 @@ class IstioPodSecurityTest {
 
     assertThatThrownBy(() -> target.deploy(spec))
         .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("can't serve")
         .hasMessageContaining("violates PodSecurity")
         .hasMessageContaining("istio-init")

@@ -2,10 +2,12 @@ package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.Repeat;
@@ -120,7 +122,9 @@ class KubernetesNodesClusterTest {
                 .build())
         .create();
     ClusterSpec spec = cluster(spec(4)).inExistingNamespace(NAME).build();
-    assertThatThrownBy(() -> target().deploy(spec)).isInstanceOf(NotReadyException.class);
+    assertThatThrownBy(() -> target().deploy(spec))
+        .isInstanceOf(NotReadyException.class)
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY));
     assertThat(target().diff(spec).changes()).isEmpty();
 
     create(node("added", 4));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ControllerPlan;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.it.embedded.MetadataMode;
@@ -306,7 +307,10 @@ class KubernetesTargetClusterTest {
             .build();
     target("nothing").deploy(older).close();
     TimedOut.assertError(
-        target("nothing"), nowhere, error -> error.hasMessageContaining("example.com/none"));
+        target("nothing"),
+        nowhere,
+        FailureCode.NODES_NOT_READY,
+        error -> error.hasMessageContaining("example.com/none"));
 
     try (KubernetesDeployment kafka = target("nothing").deploy(older)) {
       kafka.verify(Until.LIMIT).orThrow();

@@ -3,6 +3,7 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -143,9 +144,8 @@ class LayoutClusterTest {
                 cluster(spec)
                     .kafka(kafka -> kafka.layout(layout -> layout.dataFolder("logs")))
                     .deployTo(real.target()))
-        .isInstanceOfSatisfying(
-            ApplyException.class,
-            failure -> assertThat(failure.code()).isEqualTo(FailureCode.DATA_AT_RISK))
-        .hasMessageContaining("data-store-0 has data of the layout");
+        .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.DATA_AT_RISK))
+        .hasMessageContainingAll("data-store-0", "layout");
   }
 }

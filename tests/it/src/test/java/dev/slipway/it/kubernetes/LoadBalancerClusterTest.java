@@ -9,6 +9,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -238,6 +239,7 @@ class LoadBalancerClusterTest {
     TimedOut.assertError(
         target(),
         spec(),
+        FailureCode.ADDRESS_UNAVAILABLE,
         error -> error.hasMessageContaining("192.0.2.77:9094 does not lead to broker 1 from here"));
     assertThat(advertised("10.99.1.111")).containsEntry(1, new Endpoint("10.99.1.100", 9_094));
   }
@@ -261,6 +263,7 @@ class LoadBalancerClusterTest {
     TimedOut.assertError(
         target(),
         spec(),
+        FailureCode.ADDRESS_UNAVAILABLE,
         error ->
             error.hasMessageFindingMatch(
                 "Service " + serviceName(1) + " has no address within \\d+ s"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.exposure.AddressSharing;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.testing.Repeat;
@@ -103,6 +104,7 @@ class NamedLoadBalancersClusterTest {
     TimedOut.assertError(
         real.target(),
         spec,
+        FailureCode.CREDENTIALS_UNAVAILABLE,
         error -> error.hasMessageContaining("cert-manager hasn't processed it"));
 
     GenericKubernetesResource request =

@@ -4,11 +4,13 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.it.embedded.MetadataMode;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -159,6 +161,7 @@ class PermissionsClusterTest {
     try (KubernetesClient limited = real.clientWithToken(token("leaseless", role))) {
       assertThatThrownBy(() -> KubernetesTarget.of(limited).deploy(spec("leaseless")))
           .isInstanceOf(ApplyException.class)
+          .satisfies(hasCode(FailureCode.PERMISSION_DENIED))
           .hasMessageContaining("- get leases.coordination.k8s.io in namespace leaseless");
     }
   }
@@ -174,7 +177,7 @@ class PermissionsClusterTest {
     try (KubernetesClient limited = real.clientWithToken(token("lacking", role))) {
       assertThatThrownBy(() -> KubernetesTarget.of(limited).deploy(spec("lacking")))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("nothing was changed")
+          .satisfies(hasCode(FailureCode.PERMISSION_DENIED))
           .hasMessageContaining("- patch statefulsets.apps in namespace lacking")
           .hasMessageContaining("- get pods/portforward in namespace lacking")
           .hasMessageContaining("- list secrets in namespace lacking")

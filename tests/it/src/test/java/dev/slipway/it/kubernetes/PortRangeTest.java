@@ -2,6 +2,7 @@ package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +11,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -127,7 +129,8 @@ class PortRangeTest {
   void refusesPortOutsideRangeInManifests() {
     assertThatThrownBy(() -> KubernetesTarget.of(client).manifests(specWithPort(30_000)))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("nodePort 30000 (expected: within 20000-22767");
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
+        .hasMessageContainingAll("nodePort 30000", "20000-22767");
   }
 
   @Test

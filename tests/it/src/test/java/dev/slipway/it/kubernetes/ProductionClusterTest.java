@@ -3,6 +3,7 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -326,8 +327,8 @@ class ProductionClusterTest {
     patched.deploy(spec()).close();
 
     assertThatThrownBy(() -> real.target().deployApproved(next, approval))
-        .isInstanceOfSatisfying(
-            ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.NOT_APPROVED));
+        .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.NOT_APPROVED));
 
     Changes now = real.target().diff(next);
     assertThat(now.summary().risks())

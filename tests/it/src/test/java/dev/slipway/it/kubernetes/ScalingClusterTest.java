@@ -3,6 +3,7 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.ControllerPlan;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -230,8 +232,8 @@ class ScalingClusterTest {
 
     assertThatThrownBy(() -> target().deploy(two))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("nothing was changed")
-        .hasMessageContaining("  - orders: 3 (expected: at most 2)\n");
+        .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
+        .hasMessageContaining("orders: 3 (expected: at most 2)");
 
     assertThat(target().diff(spec(3)).isEmpty()).isTrue();
   }
@@ -253,6 +255,7 @@ class ScalingClusterTest {
             slow.rebalance();
           }
         },
+        FailureCode.TIMED_OUT,
         error -> error.hasMessageContaining("are still being reassigned"));
     assertThat(annotations()).containsKey(THROTTLED);
 
@@ -269,11 +272,12 @@ class ScalingClusterTest {
 
     assertThatThrownBy(() -> target().deploy(spec(3)))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("brokers [1] don't serve")
-        .hasMessageContaining("nothing was changed");
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
+        .hasMessageContaining("brokers [1]");
     assertThatThrownBy(kafka::rebalance)
         .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining("3 of 4 brokers serve");
+        .satisfies(hasCode(FailureCode.TIMED_OUT))
+        .hasMessageContaining("3 of 4 brokers");
 
     kafka.broker(1).start();
     kafka.rebalance();
@@ -395,8 +399,8 @@ class ScalingClusterTest {
     ClusterSpec larger = spec(4, "2Gi");
     assertThatThrownBy(() -> target().deploy(larger))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("volumes can't be expanded; nothing was changed")
-        .hasMessageContaining("scaled-broker-3");
+        .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
+        .hasMessageContainingAll("allowVolumeExpansion", "scaled-broker-3");
     createStorageClass(true);
     assertThat(target().diff(larger).steps())
         .extracting(Step::kind)
@@ -421,7 +425,8 @@ class ScalingClusterTest {
     kafka.verify(Until.LIMIT).orThrow();
     assertThatThrownBy(() -> target().deploy(spec(4)))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("since volumes never shrink");
+        .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
+        .hasMessageContaining("shrink");
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.it.embedded.SecuredClusters.CHECKOUT;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +16,7 @@ import dev.slipway.core.probe.Pem;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.core.target.ClusterNode;
@@ -232,6 +234,7 @@ class SecurityClusterTest {
             .build();
     assertThatThrownBy(() -> target.deploy(more))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.CREDENTIALS_UNAVAILABLE))
         .hasMessageContaining("Secret secured/passwords: the keys []");
     real.client()
         .resource(
@@ -285,6 +288,7 @@ class SecurityClusterTest {
             .build();
     assertThatThrownBy(() -> target.deploy(given))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.CREDENTIALS_UNAVAILABLE))
         .hasMessageContaining("Secret secured/own: the keys []");
     real.client()
         .resource(
@@ -310,7 +314,8 @@ class SecurityClusterTest {
     issue("own", List.of("other.example.com"));
     assertThatThrownBy(kafka::renewCertificates)
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("a certificate for [other.example.com] (expected: also for")
+        .satisfies(hasCode(FailureCode.CREDENTIALS_UNAVAILABLE))
+        .hasMessageContaining("[other.example.com]")
         .satisfies(output::add);
     assertThat(secret("secured-kafka-tls").require().getData()).isEqualTo(mounted);
   }

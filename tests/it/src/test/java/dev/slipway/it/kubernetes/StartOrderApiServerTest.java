@@ -3,6 +3,7 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.ApiServerExtension;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,7 @@ class StartOrderApiServerTest {
     TimedOut.assertError(
         KubernetesTarget.of(API.client()),
         cluster("ordered").kraft(3).kafka(3).build(),
+        FailureCode.NODES_NOT_READY,
         error ->
             error
                 .hasMessageContaining("ordered-controller-2")

@@ -1,8 +1,10 @@
 package dev.slipway.it.kubernetes;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.testing.Until;
@@ -20,18 +22,22 @@ final class TimedOut {
   static void assertError(
       KubernetesTarget target,
       ClusterSpec spec,
+      FailureCode code,
       Consumer<AbstractThrowableAssert<?, ?>> expectation) {
-    assertError(target, limited -> limited.deploy(spec).close(), expectation);
+    assertError(target, limited -> limited.deploy(spec).close(), code, expectation);
   }
 
   /** Runs an operation with a doubling time limit until the error is as expected. */
   static void assertError(
       KubernetesTarget target,
       Consumer<KubernetesTarget> operation,
+      FailureCode code,
       Consumer<AbstractThrowableAssert<?, ?>> expectation) {
     Until.expected(
         FIRST_LIMIT,
         limit -> assertThatThrownBy(() -> operation.accept(target.readyWithin(limit))),
-        error -> expectation.accept(error.isInstanceOf(NotReadyException.class)));
+        error ->
+            expectation.accept(
+                error.isInstanceOf(NotReadyException.class).satisfies(hasCode(code))));
   }
 }

@@ -2,6 +2,7 @@ package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.tlsPassthrough;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.dsl.MeshlessSentence;
 import dev.slipway.exposure.TlsPassthrough;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -178,6 +180,7 @@ spec:
       TimedOut.assertError(
           real.target(),
           plain.expose(HOSTS.viaIngress("missing").port(controller.port())).build(),
+          FailureCode.ADDRESS_UNAVAILABLE,
           error ->
               error.hasMessageContainingAll(
                   "Ingress ingressed/", "(and 2 more)", "a controller of IngressClass missing"));
@@ -224,6 +227,7 @@ spec:
 
     assertThatThrownBy(() -> real.target().deploy(spec))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.NOT_FOUND))
         .hasMessageContainingAll(
             "listener external", "route.openshift.io/v1 Route", "checkExposures()");
     assertThat(real.client().namespaces().withName("unrouted").get()).isNull();

@@ -1,6 +1,7 @@
 package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.bitnami.BitnamiRelease;
@@ -47,9 +48,8 @@ class UnreachableApiServerTest {
                 assertThat(operation.handle((done, failure) -> failure).join())
                     .as(name)
                     .cause()
-                    .isInstanceOfSatisfying(
-                        ProvisioningException.class,
-                        e -> assertThat(e.code()).as(name).isEqualTo(FailureCode.API_SERVER_ERROR))
+                    .isInstanceOf(ProvisioningException.class)
+                    .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
                     .hasMessageContainingAll("API server " + address, "Connection refused"));
       }
     }

@@ -3,10 +3,12 @@ package dev.slipway.it.kubernetes;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -94,6 +96,7 @@ class VolumeLossClusterTest {
           "rm -f /data/zookeeper/version-2/*Epoch; touch /data/zookeeper/initialize; kill 1";
       assertThatThrownBy(() -> real.target().deploy(spec))
           .isInstanceOf(NotReadyException.class)
+          .satisfies(hasCode(FailureCode.NODES_NOT_READY))
           .hasMessageContaining("the data is on " + name + "-zookeeper-2")
           .hasMessageContaining(name + "-zookeeper-0 -- bash -c '" + exemption + "'");
       new PodShell(real.client(), name, name + "-zookeeper-0").run(exemption);

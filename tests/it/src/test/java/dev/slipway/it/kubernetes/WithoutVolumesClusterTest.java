@@ -1,11 +1,13 @@
 package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.it.embedded.MetadataMode;
 import dev.slipway.junit5.change.Ledger;
@@ -109,7 +111,8 @@ class WithoutVolumesClusterTest {
       ledger.awaitMore(50);
       assertThatThrownBy(() -> target.deploy(spec))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("would be lost: the only remaining broker has no volume");
+          .satisfies(hasCode(FailureCode.DATA_AT_RISK))
+          .hasMessageContaining("only remaining broker");
       ledger.awaitMore(50);
       ledger.check();
     }
@@ -132,7 +135,8 @@ class WithoutVolumesClusterTest {
       ClusterSpec fewer = cluster(spec).kraft(quorum -> quorum.controllers(1)).build();
       assertThatThrownBy(() -> target.deploy(fewer))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("nodes of [stopped-leaves-controller] are stopped");
+          .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
+          .hasMessageContaining("[stopped-leaves-controller]");
 
       kafka.controller(10_000).start();
       target.deploy(fewer).close();
@@ -165,6 +169,7 @@ class WithoutVolumesClusterTest {
               .build();
       assertThatThrownBy(() -> target.deploy(changed))
           .isInstanceOf(NotReadyException.class)
+          .satisfies(hasCode(FailureCode.NODES_NOT_READY))
           .hasMessageContaining("the data is on survivors-zookeeper-2");
       new PodShell(real.client(), name, name + "-zookeeper-0")
           .run("rm -f /data/zookeeper/version-2/*Epoch; touch /data/zookeeper/initialize; kill 1");

@@ -2,6 +2,7 @@ package dev.slipway.it.simulation;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -246,8 +247,8 @@ class SimulationTest {
       simulation.settle();
       assertThatThrownBy(() -> target.deployApproved(spec, changes.summary().approval()))
           .hasMessageContaining("not compared: topics, settings and users")
-          .isInstanceOfSatisfying(
-              ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.NOT_APPROVED));
+          .isInstanceOf(ApplyException.class)
+          .satisfies(hasCode(FailureCode.NOT_APPROVED));
     }
   }
 
@@ -272,8 +273,8 @@ class SimulationTest {
       String approval = patching.apply("a").diff(spec).summary().approval();
 
       assertThatThrownBy(() -> patching.apply("b").deployApproved(spec, approval))
-          .isInstanceOfSatisfying(
-              ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.NOT_APPROVED));
+          .isInstanceOf(ApplyException.class)
+          .satisfies(hasCode(FailureCode.NOT_APPROVED));
       patching.apply("a").deployApproved(spec, approval).close();
     }
   }
@@ -335,9 +336,8 @@ class SimulationTest {
       }
 
       assertThatThrownBy(() -> target.deploy(base))
-          .isInstanceOfSatisfying(
-              ApplyException.class,
-              e -> assertThat(e.code()).isEqualTo(FailureCode.UNSUPPORTED_CHANGE));
+          .isInstanceOf(ApplyException.class)
+          .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE));
 
       List<Optional<String>> whileKept = new ArrayList<>();
       target
@@ -411,8 +411,8 @@ class SimulationTest {
 
       assertThatThrownBy(() -> target.deploy(three))
           .hasMessageContaining("lost with them: single-0 (")
-          .isInstanceOfSatisfying(
-              ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.DATA_AT_RISK));
+          .isInstanceOf(ApplyException.class)
+          .satisfies(hasCode(FailureCode.DATA_AT_RISK));
       simulation.change("its topic is deleted", () -> simulation.kafka.topics.remove("single"));
       target.deploy(three).close();
 

@@ -1,11 +1,13 @@
 package dev.slipway.kubernetes.internal.apply;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
@@ -95,6 +97,7 @@ class ApplierTest {
 
     assertThatThrownBy(() -> applier(false).dryRun(changes(one, other)))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageEndingWith(
             """
             nothing was changed
@@ -136,6 +139,7 @@ class ApplierTest {
         .containsExactly(".data.key was changed outside Slipway");
     assertThatThrownBy(() -> applier(false).dryRun(changes))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("by-hand")
         .hasMessageContaining("forceConflicts()");
     applier(true).dryRun(changes);
@@ -151,6 +155,7 @@ class ApplierTest {
 
     assertThatThrownBy(() -> applier(false).dryRun(changes))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("apply Service default/balanced")
         .hasMessageContaining("delete this Service");
   }
@@ -163,7 +168,7 @@ class ApplierTest {
 
     assertThatThrownBy(() -> applier(false).dryRun(changes(valid, invalid)))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("nothing was changed")
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("apply Service default/invalid")
         .hasMessageContaining("sessionAffinity");
     assertThat(API.client().resource(valid).get()).isNull();
@@ -177,6 +182,7 @@ class ApplierTest {
 
     assertThatThrownBy(() -> applier(false).dryRun(changes(nodePort("later", 30_201))))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("provided port is already allocated");
   }
 
@@ -243,8 +249,8 @@ class ApplierTest {
     try (KubernetesClient client = API.clientWithoutPermissions()) {
       assertThatThrownBy(() -> KubernetesTarget.of(client).diff(SPEC))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("create statefulsets.apps in namespace orders")
-          .hasMessageContaining("nothing was changed");
+          .satisfies(hasCode(FailureCode.PERMISSION_DENIED))
+          .hasMessageContaining("create statefulsets.apps in namespace orders");
     }
   }
 

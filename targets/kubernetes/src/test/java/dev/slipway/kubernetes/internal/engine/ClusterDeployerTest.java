@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -8,6 +9,7 @@ import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -69,8 +71,8 @@ class ClusterDeployerTest {
 
     assertThatThrownBy(() -> Review.diff(withVolumes, context()))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("StatefulSet ephemeral/ephemeral-broker: storage")
-        .hasMessageContaining("nothing was changed");
+        .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
+        .hasMessageContaining("StatefulSet ephemeral/ephemeral-broker: storage");
   }
 
   @Test
@@ -128,7 +130,8 @@ class ClusterDeployerTest {
                 assertTimeoutPreemptively(
                     Until.LIMIT, () -> ClusterDeployer.deploy(spec("outlived"), context()).close()))
         .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining("is still being deleted after 3 s");
+        .satisfies(hasCode(FailureCode.TIMED_OUT))
+        .hasMessageContainingAll("being deleted", "3 s");
   }
 
   @Test
@@ -142,8 +145,9 @@ class ClusterDeployerTest {
 
     assertThatThrownBy(() -> ClusterDeployer.deploy(spec("lingering"), context()).close())
         .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining("Service lingering/lingering-broker is still being deleted after 3 s")
-        .hasMessageContaining("[example.com/load-balancer]");
+        .satisfies(hasCode(FailureCode.TIMED_OUT))
+        .hasMessageContainingAll(
+            "Service lingering/lingering-broker", "3 s", "[example.com/load-balancer]");
   }
 
   @Test
@@ -161,7 +165,9 @@ class ClusterDeployerTest {
         LoggedWarnings.during(
             () ->
                 assertThatThrownBy(() -> ClusterDeployer.deploy(spec, context()).close())
-                    .isInstanceOf(NotReadyException.class));
+                    .isInstanceOf(NotReadyException.class)
+                    // The limit can pass before the nodes are started.
+                    .satisfies(hasCode(FailureCode.TIMED_OUT, FailureCode.NODES_NOT_READY)));
 
     assertThat(ofDiff).isEmpty();
     assertThat(ofDeployment).singleElement().asString().contains("such as num.io.threads");

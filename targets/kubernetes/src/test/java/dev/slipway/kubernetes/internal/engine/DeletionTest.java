@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.change.Step;
@@ -168,7 +170,8 @@ class DeletionTest {
         .isInstanceOf(ExecutionException.class)
         .cause()
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("the Lease was lost");
+        .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+        .hasMessageContaining("lost");
     assertThat(statefulSet("lost-zookeeper").get().getMetadata().getDeletionTimestamp()).isNull();
 
     Future<?> second = threads.submit(() -> deletion(plan, true).run());
@@ -187,9 +190,8 @@ class DeletionTest {
 
     assertThatThrownBy(() -> deletion(plan, false, Duration.ofSeconds(1)).run())
         .isInstanceOf(NotReadyException.class)
-        .hasMessage(
-            "Cluster 'slow': StatefulSet slow-broker still exists after 1 s; delete again to"
-                + " continue");
+        .satisfies(hasCode(FailureCode.TIMED_OUT))
+        .hasMessageContainingAll("StatefulSet slow-broker", "1 s");
   }
 
   /** Deploys a cluster without pods, with the volume of a broker. */

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.StubApiServer;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
@@ -113,11 +115,13 @@ class DryRunTest {
 
     assertThatThrownBy(() -> applier().dryRun(creations(IN_EXISTING_NAMESPACE)))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("nothing was changed")
         .hasMessageContaining("ConfigMap there/settings: data is invalid");
     assertThatThrownBy(
             () -> applier().rehearseInCreatedNamespaces(creations(NAMESPACE, IN_NEW_NAMESPACE)))
         .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("nothing was applied except the namespaces new")
         .hasMessageContaining("ConfigMap new/settings: data is invalid");
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -60,8 +61,8 @@ class RetryLoopTest {
                     }));
 
     assertThat(last)
-        .isInstanceOfSatisfying(
-            ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.API_SERVER_ERROR))
+        .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageContaining("busy " + attempts);
     assertThat(messages).hasSize(attempts.get() - 1);
   }

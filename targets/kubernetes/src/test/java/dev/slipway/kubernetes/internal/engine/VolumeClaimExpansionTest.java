@@ -1,10 +1,12 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.StubApiServer;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
@@ -107,7 +109,7 @@ class VolumeClaimExpansionTest {
   })
   void reportsVolumesThatCannotExpand(int status, String message) {
     assertThat(dryRunFailure(status, message))
-        .hasMessageStartingWith("Cluster 'orders': volumes can't be expanded; nothing was changed")
+        .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
         .hasMessageContaining("PersistentVolumeClaim orders/data-orders-broker-0: " + message);
   }
 
@@ -117,6 +119,7 @@ class VolumeClaimExpansionTest {
     ApplyException failure = dryRunFailure(status, "etcdserver: no leader");
 
     assertThat(failure)
+        .satisfies(hasCode(FailureCode.API_SERVER_ERROR))
         .hasMessageEndingWith(
             "PersistentVolumeClaim orders/data-orders-broker-0: etcdserver: no leader");
     assertThat(TransientErrors.isTransient(failure)).isEqualTo(retried);
@@ -125,6 +128,7 @@ class VolumeClaimExpansionTest {
   @Test
   void reportsMissingPermission() {
     assertThat(dryRunFailure(403, "User \"ci\" cannot patch resource \"persistentvolumeclaims\""))
+        .satisfies(hasCode(FailureCode.PERMISSION_DENIED))
         .hasMessageContaining("cannot patch resource")
         .hasMessageContaining("grant 'patch' on it");
   }

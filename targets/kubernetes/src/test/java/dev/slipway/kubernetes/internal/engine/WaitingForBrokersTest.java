@@ -1,10 +1,12 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -25,7 +27,8 @@ class WaitingForBrokersTest {
                 BrokerConfigurator.awaitBrokers(
                     "c", 3, new FailingClusterAdmin(9, REASON), shortTracker()))
         .isInstanceOf(NotReadyException.class)
-        .hasMessage("Cluster 'c': not every broker is registered within 0 s: " + REASON);
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
+        .hasMessageContainingAll("Cluster 'c'", REASON);
   }
 
   @Test

@@ -1,10 +1,12 @@
 package dev.slipway.kubernetes.internal.node;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -83,7 +85,8 @@ class StoppedPodsTest {
       Until.isTrue(LIMIT, () -> recordedSteps().equals("stop stopped-broker-0"));
       assertThatThrownBy(kafka::delete)
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("which makes another change");
+          .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+          .hasMessageContaining("another change");
       ApiServerExtension.finishDeletion(statefulSet());
       stopping.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
       assertThat(lease().get()).isNull();
@@ -100,8 +103,8 @@ class StoppedPodsTest {
               });
       assertThatThrownBy(broker::start)
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining(
-              "another specification was deployed since nodes of stopped-broker were stopped");
+          .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+          .hasMessageContainingAll("another specification", "stopped-broker");
       assertThat(statefulSet().get()).isNull();
     }
   }

@@ -1,11 +1,13 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
@@ -92,7 +94,7 @@ class RequiredPermissionsTest {
       assertThatThrownBy(
               () -> new RequiredPermissions(limited, requests).check("forwarding", permissions))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("nothing was changed")
+          .satisfies(hasCode(FailureCode.PERMISSION_DENIED))
           .hasMessageContaining("- get pods/portforward in namespace forwarding")
           .hasMessageNotContaining("- create");
     }

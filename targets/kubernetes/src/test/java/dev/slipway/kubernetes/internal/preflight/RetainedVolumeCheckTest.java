@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -56,9 +58,8 @@ class RetainedVolumeCheckTest {
 
     assertThatThrownBy(() -> check(CONTROLLERS))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("volumes of 3 brokers were kept, but 1 of 3 controllers")
-        .hasMessageContaining("expected: at least 2")
-        .hasMessageContaining("nothing was changed");
+        .satisfies(hasCode(FailureCode.DATA_AT_RISK))
+        .hasMessageContainingAll("3 brokers", "1 of 3 controllers", "at least 2");
   }
 
   @Test
@@ -85,7 +86,8 @@ class RetainedVolumeCheckTest {
 
     assertThatThrownBy(() -> check(spec))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("1 of 3 ZooKeeper servers (expected: at least 2");
+        .satisfies(hasCode(FailureCode.DATA_AT_RISK))
+        .hasMessageContainingAll("1 of 3 ZooKeeper servers", "at least 2");
 
     addClaims("zookeeper", 2, "");
     assertThatCode(() -> check(spec)).doesNotThrowAnyException();

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,7 +49,8 @@ class BrokerDrainTest {
                 new Class<?>[] {ReplicaAdmin.class},
                 (proxy, method, arguments) -> racks);
     assertThatThrownBy(() -> drain.check(onlyRacks, List.of(partitions)))
-        .isInstanceOfSatisfying(ApplyException.class, e -> assertThat(e.code()).isEqualTo(code));
+        .isInstanceOf(ApplyException.class)
+        .satisfies(hasCode(code));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import dev.slipway.core.plan.ConfigFile;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.ServerPlan;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.time.Duration;
@@ -58,10 +60,8 @@ class SequentialRestartTest {
             () ->
                 restartAll(tracker(Duration.ofMillis(1)), new FailingClusterAdmin(9, REASON), 6, 8))
         .isInstanceOf(NotReadyException.class)
-        .hasMessage(
-            "Cluster 'orders': the restart stopped before kafka-6: "
-                + REASON
-                + "; deploy again to continue");
+        .satisfies(hasCode(FailureCode.TIMED_OUT))
+        .hasMessageContainingAll("before kafka-6", REASON);
     assertThat(restarted).isEmpty();
   }
 
@@ -72,7 +72,8 @@ class SequentialRestartTest {
     assertThatThrownBy(
             () -> restartAll(tracker(Duration.ofDays(1)), new FailingClusterAdmin(9, REASON), 6))
         .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining("stopped before kafka-6: interrupted while " + REASON);
+        .satisfies(hasCode(FailureCode.INTERRUPTED))
+        .hasMessageContainingAll("before kafka-6", REASON);
     assertThat(Thread.interrupted()).isTrue();
   }
 

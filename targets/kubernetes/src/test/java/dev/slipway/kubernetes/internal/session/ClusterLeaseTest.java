@@ -1,10 +1,12 @@
 package dev.slipway.kubernetes.internal.session;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;
@@ -94,7 +96,8 @@ class ClusterLeaseTest {
 
     assertThatThrownBy(() -> other.awaitOthers(renewing))
         .isInstanceOf(ApplyException.class)
-        .hasMessageContaining("is being changed by another machine");
+        .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+        .hasMessageContaining("another machine");
   }
 
   private static String steps(String cluster) {
@@ -143,7 +146,7 @@ class ClusterLeaseTest {
 
       assertThatThrownBy(() -> other.awaitOthers(shortTracker()))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("which makes another change")
+          .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
           .hasMessageContaining("process " + ProcessHandle.current().pid());
     }
   }
@@ -157,7 +160,8 @@ class ClusterLeaseTest {
 
       assertThatThrownBy(() -> one.requireHeld(List.of()))
           .isInstanceOf(ApplyException.class)
-          .hasMessageContaining("the Lease was lost");
+          .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
+          .hasMessageContaining("lost");
     }
   }
 
@@ -213,7 +217,9 @@ class ClusterLeaseTest {
       assertThat(steps("killed")).isEqualTo("apply objects; restart brokers");
       next.requireHeld(List.of("restart brokers"));
       assertThat(steps("killed")).isEqualTo("restart brokers");
-      assertThatThrownBy(() -> killed.requireHeld(List.of())).isInstanceOf(ApplyException.class);
+      assertThatThrownBy(() -> killed.requireHeld(List.of()))
+          .isInstanceOf(ApplyException.class)
+          .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE));
       next.close();
     }
   }
