@@ -276,7 +276,7 @@ class ScalingClusterTest {
         .hasMessageContaining("brokers [1]");
     assertThatThrownBy(kafka::rebalance)
         .isInstanceOf(NotReadyException.class)
-        .satisfies(hasCode(FailureCode.TIMED_OUT))
+        .satisfies(hasCode(FailureCode.NODES_NOT_READY))
         .hasMessageContaining("3 of 4 brokers");
 
     kafka.broker(1).start();

@@ -96,7 +96,7 @@ public final class Deletion {
         throw new NotReadyException(FailureCode.INTERRUPTED, stopped(INTERRUPTED), List.of(), e);
       }
       throw new ApplyException(
-          FailureCode.API_SERVER_ERROR,
+          ApiServerError.code(e),
           "Cluster '" + plan.name() + "': the deletion was refused: " + e.getMessage(),
           e);
     }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * controllers.
  */
 public final class RetainedVolumeCheck {
-  /** The beginning of the names of the claims with the data of nodes. */
+
   private RetainedVolumeCheck() {}
 
   /**

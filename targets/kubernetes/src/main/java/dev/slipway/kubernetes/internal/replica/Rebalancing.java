@@ -53,7 +53,11 @@ public final class Rebalancing {
           Deadline.exact(REQUEST_TIMEOUT)
               .poll(Duration.ofMillis(200), replicas::racks, seen -> seen.size() >= planned);
       if (racks.size() < planned) {
-        throw new IllegalStateException(racks.size() + " of " + planned + " brokers serve");
+        throw new NotReadyException(
+            FailureCode.NODES_NOT_READY,
+            "Cluster '%s': %d of %d brokers serve (expected: all); no partition was moved\n  fix: rebalance again when all brokers are ready"
+                .formatted(access.plan().name(), racks.size(), planned),
+            List.of());
       }
       new TemporaryReplicas(replicas, throttle, tracker).takeBack();
       // Each partition of the probe topics belongs to a certain broker.

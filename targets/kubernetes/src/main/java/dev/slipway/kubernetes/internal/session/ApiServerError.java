@@ -53,10 +53,12 @@ public final class ApiServerError {
 
   /** Converts the error to the exception that users catch. */
   public static ApplyException of(String verb, HasMetadata object, KubernetesClientException e) {
-    return new ApplyException(
-        isForbidden(e) ? FailureCode.PERMISSION_DENIED : FailureCode.API_SERVER_ERROR,
-        text(verb, object, e),
-        e);
+    return new ApplyException(code(e), text(verb, object, e), e);
+  }
+
+  /** Returns the code under which users get the error. */
+  public static FailureCode code(KubernetesClientException e) {
+    return isForbidden(e) ? FailureCode.PERMISSION_DENIED : FailureCode.API_SERVER_ERROR;
   }
 
   /** Describes the error in one line: the verb, the object, the server's message and advice. */
