@@ -3,8 +3,10 @@ package dev.slipway.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.strimzi.StrimziApi;
 import dev.slipway.strimzi.StrimziResources;
@@ -58,8 +60,13 @@ class ExamplesTest {
   @Test
   void plansTenant() throws IOException {
     ClusterSpec spec = SpecJson.create().read(Files.readString(Path.of("tenant.json")));
+    KubernetesFacts facts =
+        KubernetesFacts.builder()
+            .clusterId("MkU3OEVBNTcwNTJENDM2Qg")
+            .machine(MachineFacts.of("node1", NodeAddressType.INTERNAL_IP, "192.0.2.1"))
+            .build();
 
-    assertThat(Planner.plan(spec, SnippetContext.facts).describe()).contains("tenant-broker-0");
+    assertThat(Planner.plan(spec, facts).describe()).contains("tenant-broker-0");
   }
 
   @Test
