@@ -103,7 +103,6 @@ public final class RollingRestart {
     }
     if (!serving.isEmpty()) {
       requireRecovered(serving.stream().filter(node -> mayBeNeeded(workload, node)).toList());
-      precautions.beforeRestart(workload);
       try (RestartPolicy policy = RestartPolicy.of(workload, access, await::serves)) {
         turns.restartAll(
             serving,

@@ -28,7 +28,7 @@ final class SequentialRestart {
    * Restarts the nodes, and returns when the last one serves again.
    *
    * @param nodes at least one node
-   * @param precautions runs before each restart
+   * @param precautions runs before each restart; the first time before the order is read
    * @param restart restarts a node and returns when it serves again
    * @throws NotReadyException if the policy doesn't allow a restart within the tracker's limit
    */
@@ -37,6 +37,7 @@ final class SequentialRestart {
       RestartPolicy policy,
       Runnable precautions,
       Consumer<NodePlan> restart) {
+    precautions.run();
     // Polling is necessary, since Kafka and ZooKeeper send no events when a leader was elected or a
     // replica has caught up.
     RestartPolicy.Last known =
@@ -45,7 +46,9 @@ final class SequentialRestart {
     List<NodePlan> ordered =
         nodes.stream().sorted(Comparator.comparing(node -> node.id() == last)).toList();
     for (NodePlan node : ordered) {
-      precautions.run();
+      if (!node.equals(ordered.get(0))) {
+        precautions.run();
+      }
       awaitTurn(node, policy);
       policy.restart(node, () -> restart.accept(node));
     }
