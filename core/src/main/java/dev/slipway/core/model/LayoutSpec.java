@@ -54,6 +54,17 @@ public abstract class LayoutSpec {
   public abstract List<PortSpec> ports();
 
   /**
+   * The name in Kafka's settings of the brokers' listener for clients inside the Kubernetes
+   * cluster. All other options still call it {@code client}. If unspecified, {@code CLIENT}.
+   */
+  @Format(TextFormat.FREE_TEXT) public abstract Optional<String> clientListener();
+
+  /**
+   * The name in Kafka's settings of the listener between brokers. If unspecified, {@code INTERNAL}.
+   */
+  @Format(TextFormat.FREE_TEXT) public abstract Optional<String> internalListener();
+
+  /**
    * The labels by which the StatefulSet and the Services select the pods. They must include {@code
    * app.kubernetes.io/instance} and {@code app.kubernetes.io/component}. If unspecified, {@code
    * slipway.dev/cluster} and {@code app.kubernetes.io/component}.
@@ -117,6 +128,8 @@ public abstract class LayoutSpec {
         .optional("dataFolder", dataFolder())
         .optional("userId", userId().stream().boxed().findFirst())
         .list("ports", ports())
+        .optional("clientListener", clientListener())
+        .optional("internalListener", internalListener())
         .map("selectorLabels", selectorLabels())
         .unless(false, "shortLoadBalancerNames", shortLoadBalancerNames())
         .unless(false, "adopted", adopted())
@@ -158,6 +171,12 @@ public abstract class LayoutSpec {
     default Builder port(PortSpec.Use use, String name, int number) {
       return port(new PortSpec(use, name, OptionalInt.of(number)));
     }
+
+    /** Sets {@link LayoutSpec#clientListener()}. */
+    Builder clientListener(String kafkaName);
+
+    /** Sets {@link LayoutSpec#internalListener()}. */
+    Builder internalListener(String kafkaName);
 
     /** Adds an entry to {@link LayoutSpec#selectorLabels()}. */
     Builder selectorLabel(String key, String value);

@@ -116,6 +116,8 @@ class SpecCopyTest {
                         .headlessService("all")
                         .clientService("any")
                         .dataFolder("data")
+                        .clientListener("APPS")
+                        .internalListener("BROKER")
                         .userId(1001)
                         .port(PortSpec.Use.CONTROLLER, "controller", 9093)
                         .selectorLabel("app.kubernetes.io/instance", "shop"))

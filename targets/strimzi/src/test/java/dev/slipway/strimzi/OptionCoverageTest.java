@@ -97,6 +97,11 @@ class OptionCoverageTest {
             Specs.withKraft(),
             Specs.withZooKeeper(),
             Specs.refused(),
+            plain.toBuilder()
+                .kafka(
+                    kafka ->
+                        kafka.layout(layout -> layout.clientListener("A").internalListener("B")))
+                .build(),
             Specs.withHostNames(),
             cluster(Specs.withGateway())
                 .monitoring(monitoring -> {})

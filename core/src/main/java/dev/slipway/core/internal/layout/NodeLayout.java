@@ -35,6 +35,8 @@ public record NodeLayout(
     String dataFolder,
     int userId,
     Map<Use, PortSpec> ports,
+    String clientListener,
+    String internalListener,
     Map<String, String> selectorLabels,
     String loadBalancerSuffix) {
   /** The user id in the official images of Kafka and ZooKeeper. */
@@ -105,6 +107,8 @@ public record NodeLayout(
         layout.dataFolder().orElse(role == NodeRole.ZOOKEEPER ? "zookeeper" : "logs"),
         layout.userId().orElse(IMAGE_USER),
         Collections.unmodifiableMap(ports),
+        layout.clientListener().orElse("CLIENT"),
+        layout.internalListener().orElse("INTERNAL"),
         layout.selectorLabels(),
         layout.shortLoadBalancerNames() ? "" : "-lb");
   }

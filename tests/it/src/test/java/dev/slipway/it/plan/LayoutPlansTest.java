@@ -83,8 +83,11 @@ class LayoutPlansTest {
     assertThat(plan.brokerIds()).containsExactly(100, 101);
     assertThat(plan.broker(101).config().described().value("advertised.listeners").orElseThrow())
         .contains(
-            "CLIENT://store-1.store-headless.shop.svc.cluster.local:9092",
+            "APPS://store-1.store-headless.shop.svc.cluster.local:9092",
             "EXTERNAL://broker-101.example.com:30001");
+    assertThat(manifests.objects().toString())
+        .contains("inter.broker.listener.name=BROKER", "listener.name.apps.")
+        .doesNotContain("CLIENT:", "INTERNAL:", "name.client.", "name.internal.");
     assertThat(plan.broker(101).logDir()).isEqualTo("/var/lib/kafka/data/data");
     assertThat(plan.servers().get(0).config().value("server.9"))
         .contains("zk-2.zk-headless.shop.svc.cluster.local:2889:3889");
@@ -118,6 +121,9 @@ class LayoutPlansTest {
         invalid("statefulSet", layout -> layout.statefulSet("s".repeat(53))),
         invalid("clientService", layout -> layout.clientService("kafka-broker")),
         invalid("dataFolder", layout -> layout.dataFolder("../data")),
+        invalid("clientListener", layout -> layout.clientListener("apps")),
+        invalid("clientListener", layout -> layout.clientListener("INTERNAL")),
+        invalid("internalListener", layout -> layout.internalListener("MIGRATION")),
         invalid("firstId", layout -> layout.firstId(Integer.MAX_VALUE)),
         invalid("ports", layout -> layout.port(Use.PEER, "peer")),
         invalid("ports", layout -> layout.port(Use.CLIENT, "Client_Port")),
@@ -150,11 +156,27 @@ class LayoutPlansTest {
     ClusterSpec deployed = cluster().zookeeper(3).kafka(3).build();
     ClusterSpec stated =
         cluster(deployed)
-            .kafka(kafka -> kafka.layout(layout -> layout.firstId(0).dataFolder("logs")))
+            .kafka(
+                kafka ->
+                    kafka.layout(
+                        layout -> layout.firstId(0).dataFolder("logs").clientListener("CLIENT")))
             .build();
 
     assertThat(Planner.problems(stated, ThreeKubernetesNodes.facts().deployed(deployed).build()))
         .isEmpty();
+  }
+
+  @Test
+  void refusesToRenameListenerOfExistingCluster() {
+    ClusterSpec deployed = cluster().zookeeper(3).kafka(3).build();
+    ClusterSpec renamed =
+        cluster(deployed)
+            .kafka(kafka -> kafka.layout(layout -> layout.clientListener("APPS")))
+            .build();
+
+    assertThat(Planner.problems(renamed, ThreeKubernetesNodes.facts().deployed(deployed).build()))
+        .extracting(Problem::code)
+        .containsExactly(ProblemCode.LAYOUT_CHANGED);
   }
 
   @Test

@@ -12,6 +12,8 @@ public final class Layouts {
     common(layout, "store", "broker-eligible")
         .firstId(100)
         .clientService("front")
+        .clientListener("APPS")
+        .internalListener("BROKER")
         .port(Use.CLIENT, "client")
         .port(Use.INTERNAL, "interbroker");
   }

@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.address;
 
+import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.Allotment;
@@ -7,6 +8,7 @@ import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.input.KubernetesPorts;
 import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
@@ -46,15 +48,18 @@ public final class ListenerPlanner {
   public List<ListenerPlan> listeners() {
     List<ListenerPlan> listeners = new ArrayList<>();
     ListenerProtocols protocols = new ListenerProtocols(inputs);
+    NodeLayout layout = inputs.names().layout(NodeRole.BROKER);
     listeners.add(
         inside(
             ListenerProtocols.CLIENT,
+            layout.clientListener(),
             addresses.commonPort(inputs.spec().kafka().clientPort()),
             ListenerPlan.Audience.CLIENTS,
             protocols.of(ListenerProtocols.CLIENT)));
     listeners.add(
         inside(
             "internal",
+            layout.internalListener(),
             addresses.commonPort(inputs.spec().kafka().internalPort()),
             ListenerPlan.Audience.BROKERS,
             protocols.ofBrokers()));
@@ -82,6 +87,7 @@ public final class ListenerPlanner {
       listeners.add(
           inside(
               SecurityStage.TEMPORARY_LISTENER,
+              kafkaName(SecurityStage.TEMPORARY_LISTENER),
               KubernetesPorts.MIGRATION,
               ListenerPlan.Audience.BROKERS,
               protocols.mutualTls()));
@@ -155,9 +161,13 @@ public final class ListenerPlanner {
   }
 
   private ListenerPlan inside(
-      String name, int port, ListenerPlan.Audience audience, ListenerSecurity security) {
+      String name,
+      String kafkaName,
+      int port,
+      ListenerPlan.Audience audience,
+      ListenerSecurity security) {
     return new ListenerPlan(
-        name, kafkaName(name), port, audience, Optional.empty(), Optional.empty(), security);
+        name, kafkaName, port, audience, Optional.empty(), Optional.empty(), security);
   }
 
   private ListenerEndpoints inside(int broker, int index, ListenerPlan listener) {

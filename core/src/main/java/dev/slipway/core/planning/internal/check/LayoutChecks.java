@@ -5,6 +5,7 @@ import dev.slipway.core.facts.PortRange;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PortSpec;
 import dev.slipway.core.model.PortSpec.Use;
@@ -35,6 +36,10 @@ final class LayoutChecks {
 
   private static final String INSTANCE = "app.kubernetes.io/instance";
 
+  /** The listeners that a migration to KRaft or to TLS adds, when the layout can't change. */
+  private static final List<String> RESERVED_LISTENERS =
+      List.of("CONTROLLER", "MIGRATION", SecurityPlan.MIGRATION_CONTROLLER);
+
   private final PlanningContext inputs;
   private final ProblemList problems;
 
@@ -48,6 +53,7 @@ final class LayoutChecks {
     inputs.nodes().forEach(checks::ids);
     if (inputs.facts() instanceof KubernetesFacts facts) {
       inputs.nodes().forEach((role, nodes) -> checks.ports(role, nodes, listeners));
+      inputs.nodes().forEach((role, nodes) -> checks.listeners(role, nodes.layout(), listeners));
       inputs.nodes().forEach(checks::labels);
       checks.names();
       facts
@@ -184,6 +190,34 @@ final class LayoutChecks {
                       "choose another port");
                 }
               });
+    }
+  }
+
+  private void listeners(NodeRole role, LayoutSpec layout, List<ListenerPlan> listeners) {
+    layout.clientListener().ifPresent(name -> listener(role, "clientListener", name, listeners));
+    layout
+        .internalListener()
+        .ifPresent(name -> listener(role, "internalListener", name, listeners));
+  }
+
+  private void listener(
+      NodeRole role, String attribute, String name, List<ListenerPlan> listeners) {
+    if (role != NodeRole.BROKER) {
+      invalid(role, attribute, name, "none, since only brokers have it", "leave it out");
+    } else if (!name.matches("[A-Z0-9_-]+") || RESERVED_LISTENERS.contains(name)) {
+      invalid(
+          role,
+          attribute,
+          name,
+          "capital letters, digits, underscores and hyphens, and none of " + RESERVED_LISTENERS,
+          "choose another name");
+    } else if (listeners.stream().filter(one -> one.kafkaName().equals(name)).count() > 1) {
+      invalid(
+          role,
+          attribute,
+          name,
+          "a name that no other listener has",
+          "rename the new listener, as in expose(\"partners\", ...)");
     }
   }
 

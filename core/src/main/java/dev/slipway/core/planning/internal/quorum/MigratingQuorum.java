@@ -52,17 +52,20 @@ public final class MigratingQuorum implements Quorum {
       return;
     }
     ListenerProtocols protocols = new ListenerProtocols(after);
+    String internal = after.names().layout(NodeRole.BROKER).internalListener();
     zookeeper.configure(controller);
     Map<String, String> ofZooKeeper = new TreeMap<>(before.spec().kafka().settings());
     ofZooKeeper.keySet().removeIf(key -> !ReservedSettings.isOfZooKeeper(key));
     controller
         .topology(ENABLE, true, REASON)
-        .topology("inter.broker.listener.name", "INTERNAL", REASON)
+        .topology("inter.broker.listener.name", internal, REASON)
         .topology(
             "listener.security.protocol.map",
             "CONTROLLER:"
                 + protocols.ofControllers().protocol()
-                + ",INTERNAL:"
+                + ","
+                + internal
+                + ":"
                 + protocols.ofBrokers().protocol(),
             REASON)
         .user(ofZooKeeper);

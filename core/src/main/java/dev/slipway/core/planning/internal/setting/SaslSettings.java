@@ -6,6 +6,7 @@ import dev.slipway.core.model.SaslSpec;
 import dev.slipway.core.model.SaslUser;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.SecurityStage;
@@ -50,10 +51,11 @@ public final class SaslSettings {
         .filter(kraft -> listeners.isEmpty())
         .ifPresent(kraft -> userSettings.putAll(kraft.settings()));
     node.variables(PROVIDER, SaslUsers.VARIABLE + ".*", userSettings, REASON);
-    new SaslSettings(node, inputs.sasl().get()).add(listeners);
+    new SaslSettings(node, inputs.sasl().get())
+        .add(listeners, inputs.names().layout(NodeRole.BROKER).internalListener());
   }
 
-  private void add(List<ListenerPlan> listeners) {
+  private void add(List<ListenerPlan> listeners, String internalListener) {
     node.topology(
         "sasl.enabled.mechanisms",
         sasl.mechanisms().stream().map(SaslMechanism::kafkaName).collect(Collectors.joining(",")),
@@ -80,7 +82,7 @@ public final class SaslSettings {
                   .forEach(
                       mechanism ->
                           login(
-                              "listener.name.internal.",
+                              "listener.name." + internalListener.toLowerCase(Locale.ROOT) + ".",
                               mechanism,
                               Optional.of(user),
                               sasl.users()));

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Changes the listeners and advertised addresses of running brokers without a restart. New
@@ -64,7 +65,7 @@ public final class DynamicListeners {
       return;
     }
     for (Change change : changes()) {
-      if (!change.samePlaceInside()) {
+      if (!change.samePlaceInside(plan)) {
         deleteDynamicConfig(change);
       } else if (!change.isDynamic && !change.now.equals(change.wanted)) {
         update(change.broker, change.now);
@@ -318,14 +319,13 @@ public final class DynamicListeners {
       Optional<BrokerListeners> inFile,
       boolean isDynamic,
       Map<String, String> own) {
-    private static final List<String> INSIDE = List.of("CLIENT", "INTERNAL");
-
     /**
      * Checks whether the listeners for the brokers themselves and for clients inside the Kubernetes
      * cluster keep their bind addresses.
      */
-    boolean samePlaceInside() {
-      return INSIDE.stream()
+    boolean samePlaceInside(ClusterPlan plan) {
+      return Stream.of("client", "internal")
+          .map(name -> plan.listener(name).kafkaName())
           .allMatch(name -> Objects.equals(now.bound().get(name), wanted.bound().get(name)));
     }
 

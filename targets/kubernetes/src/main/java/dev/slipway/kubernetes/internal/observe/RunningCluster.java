@@ -37,8 +37,6 @@ record RunningCluster(
     Optional<BrokerProtocol> protocol,
     Set<Integer> servers,
     Map<String, BrokerListeners> listeners) {
-  private static final String CLIENT = "CLIENT";
-
   /**
    * Reads the state from the ConfigMaps and Secrets of the brokers. It is empty if the account may
    * not read them; the check of permissions then stops the deployment.
@@ -88,8 +86,9 @@ record RunningCluster(
 
   /** Returns the domain in the DNS names that the brokers advertise. */
   Optional<String> clusterDomain(ClusterSpec of) {
+    String client = NodeLayout.of(of, NodeRole.BROKER).clientListener();
     return listeners.values().stream()
-        .flatMap(broker -> Stream.ofNullable(broker.advertised().get(CLIENT)))
+        .flatMap(broker -> Stream.ofNullable(broker.advertised().get(client)))
         .map(address -> address.replaceAll(":\\d+$", ""))
         .flatMap(host -> ClusterDomain.ofPod(host, of.namespaces().kafka()).stream())
         .findFirst();

@@ -223,6 +223,8 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
     refusals.unlessAbsent(place + "layout.headlessService", layout.headlessService(), reason);
     refusals.unlessAbsent(place + "layout.clientService", layout.clientService(), reason);
     refusals.unlessAbsent(place + "layout.dataFolder", layout.dataFolder(), reason);
+    refusals.unlessAbsent(place + "layout.clientListener", layout.clientListener(), reason);
+    refusals.unlessAbsent(place + "layout.internalListener", layout.internalListener(), reason);
     refusals.unlessDefault(place + "layout.ports", layout.ports(), List.of(), reason);
     refusals.unlessDefault(
         place + "layout.selectorLabels", layout.selectorLabels(), Map.of(), reason);
