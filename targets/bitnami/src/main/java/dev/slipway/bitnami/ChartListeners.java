@@ -1,5 +1,6 @@
 package dev.slipway.bitnami;
 
+import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.plan.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,19 +15,39 @@ import java.util.stream.Stream;
  *
  * @param ports the port of each listener, by its name in Kafka
  * @param protocols the security protocol of each listener
+ * @param client the name of the listener for clients inside the Kubernetes cluster
+ * @param internal the name of the listener between brokers
  */
-record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols) {
-  static final String CLIENT = "CLIENT";
-  static final String INTERNAL = "INTERNAL";
+record ChartListeners(
+    Map<String, Integer> ports, Map<String, String> protocols, String client, String internal) {
   static final String CONTROLLER = "CONTROLLER";
 
+  private static final String CLIENT = "CLIENT";
+  private static final String INTERNAL = "INTERNAL";
   private static final String SASL = "SASL_PLAINTEXT";
 
   static ChartListeners of(ChartNodes nodes) {
     Map<String, Integer> ports = new LinkedHashMap<>();
     addresses(nodes.setting("listeners"))
         .forEach((name, address) -> ports.put(name, address.port()));
-    return new ChartListeners(ports, entries(nodes.setting("listener.security.protocol.map"), ":"));
+    Map<String, String> protocols = entries(nodes.setting("listener.security.protocol.map"), ":");
+    // By default, a listener with the name of a protocol has that protocol.
+    Stream.of("SSL", "SASL_SSL", SASL).forEach(name -> protocols.putIfAbsent(name, name));
+    String internal = nodes.setting("inter.broker.listener.name").toUpperCase(Locale.ROOT);
+    return new ChartListeners(ports, protocols, client(nodes, ports), internal);
+  }
+
+  /** Finds a renamed listener for clients by its port, whose name is the same in every release. */
+  private static String client(ChartNodes nodes, Map<String, Integer> ports) {
+    if (ports.containsKey(CLIENT)) {
+      return CLIENT;
+    }
+    for (Map.Entry<String, Integer> listener : ports.entrySet()) {
+      if (nodes.portName(listener.getValue()).orElse("").matches("(kafka-)?client")) {
+        return listener.getKey();
+      }
+    }
+    return CLIENT;
   }
 
   /** Parses a setting such as {@code advertised.listeners}. Entries without a port are left out. */
@@ -59,8 +80,26 @@ record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols)
   /** Returns the listeners for clients outside the Kubernetes cluster. */
   List<String> external() {
     return ports.keySet().stream()
-        .filter(name -> !Set.of(CLIENT, INTERNAL, CONTROLLER).contains(name))
+        .filter(name -> !List.of(client, internal, CONTROLLER).contains(name))
         .toList();
+  }
+
+  /** Returns the listeners at which clients authenticate. */
+  List<String> ofClientsWithSasl() {
+    return Stream.concat(Stream.of(client), external().stream()).filter(this::hasSasl).toList();
+  }
+
+  /**
+   * Sets the names that aren't the defaults. New brokers must keep them, since a Metadata response
+   * has only the brokers with a listener of the same name.
+   */
+  void addTo(LayoutSpec.Builder layout) {
+    if (!client.equals(CLIENT)) {
+      layout.clientListener(client);
+    }
+    if (!internal.equals(INTERNAL)) {
+      layout.internalListener(internal);
+    }
   }
 
   int port(String name) {
@@ -74,15 +113,27 @@ record ChartListeners(Map<String, Integer> ports, Map<String, String> protocols)
   /** Reports what keeps Slipway from connecting to brokers, or from describing them. */
   void check(ChartNodes brokers, ReleaseFindings findings) {
     boolean usesKraft = brokers.hasRole("broker");
-    if (!ports.keySet().containsAll(Set.of(CLIENT, INTERNAL))
-        || !brokers.setting("inter.broker.listener.name").equalsIgnoreCase(INTERNAL)
-        || (usesKraft && !brokers.setting("controller.listener.names").equalsIgnoreCase(CONTROLLER))
-        || external().stream().anyMatch(name -> !name.matches("[A-Z0-9_]+"))) {
+    if (!ports.containsKey(client) || !ports.containsKey(internal) || client.equals(internal)) {
       findings.refuse(
           brokers.place() + ", listeners",
-          ports.keySet(),
-          "the chart's names: CLIENT for clients, INTERNAL between brokers and CONTROLLER for controllers",
-          "give the listeners these names, or copy the records into a new cluster instead, such as with MirrorMaker 2");
+          ports.keySet() + " with '" + internal + "' between brokers",
+          "one at the chart's port for clients, and another between brokers",
+          "upgrade the release with both listeners, and only then with the second as inter.broker.listener.name");
+    } else if (external().stream()
+        .anyMatch(name -> name.equals(INTERNAL) || !name.matches("[A-Z0-9_]+"))) {
+      findings.refuse(
+          brokers.place() + ", further listeners",
+          external(),
+          "names of letters, digits and underscores, other than INTERNAL",
+          "add a listener with such a name, move the clients to it, and remove the former one");
+    }
+    String ofControllers = brokers.setting("controller.listener.names");
+    if (usesKraft && !ofControllers.equalsIgnoreCase(CONTROLLER)) {
+      findings.refuse(
+          brokers.place() + ", controller.listener.names",
+          ofControllers,
+          CONTROLLER,
+          ReleaseFindings.COPY);
     }
     protocols.forEach(
         (name, protocol) -> {

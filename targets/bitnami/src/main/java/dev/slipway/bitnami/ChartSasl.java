@@ -35,13 +35,10 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
       ChartListeners listeners,
       Function<String, Map<String, String>> secrets,
       ReleaseFindings findings) {
-    List<String> ofClients =
-        Stream.concat(Stream.of(ChartListeners.CLIENT), listeners.external().stream())
-            .filter(listeners::hasSasl)
-            .toList();
+    List<String> ofClients = listeners.ofClientsWithSasl();
     boolean ofControllers =
         brokers.hasRole("broker") && listeners.hasSasl(ChartListeners.CONTROLLER);
-    if (ofClients.isEmpty() && !listeners.hasSasl(ChartListeners.INTERNAL) && !ofControllers) {
+    if (ofClients.isEmpty() && !listeners.hasSasl(listeners.internal()) && !ofControllers) {
       return Optional.empty();
     }
     int before = findings.obstacles().size();
@@ -51,9 +48,11 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
         .flatMap(name -> reader.mechanism("sasl.enabled.mechanisms", name).stream())
         .distinct()
         .forEach(sasl::mechanism);
-    ofClients.forEach(name -> sasl.listener(ChartListeners.name(name)));
+    ofClients.forEach(
+        name ->
+            sasl.listener(name.equals(listeners.client()) ? "client" : ChartListeners.name(name)));
     reader.clients(!ofClients.isEmpty()).forEach(sasl::user);
-    if (listeners.hasSasl(ChartListeners.INTERNAL)) {
+    if (listeners.hasSasl(listeners.internal())) {
       String key = "sasl.mechanism.inter.broker.protocol";
       reader.user("KAFKA_INTER_BROKER").ifPresent(sasl::interBrokerUser);
       reader.mechanism(key, brokers.setting(key)).ifPresent(sasl::interBrokerMechanism);

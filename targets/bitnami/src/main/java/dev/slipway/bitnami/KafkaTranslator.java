@@ -95,7 +95,7 @@ final class KafkaTranslator {
             ? ReleaseKafka.read(
                 PortForwardDialer.of(client, brokers.namespace()),
                 brokers,
-                listeners.port(ChartListeners.INTERNAL),
+                listeners,
                 sasl.map(ChartSasl::atBrokers).orElseGet(ListenerSecurity.Plaintext::new),
                 findings)
             : Optional.empty();
@@ -142,7 +142,7 @@ final class KafkaTranslator {
 
   String domain() {
     return first()
-        .flatMap(broker -> Optional.ofNullable(advertised(broker).get(ChartListeners.CLIENT)))
+        .flatMap(broker -> Optional.ofNullable(advertised(broker).get(listeners.client())))
         .map(Endpoint::host)
         .filter(host -> host.contains(".svc."))
         .map(host -> host.replaceFirst(".*?\\.svc\\.", ""))
@@ -181,7 +181,7 @@ final class KafkaTranslator {
         options.layout(
             firstBrokerId(),
             folder(brokers, first().map(BrokerSettings::configured).orElse(brokers.settings())));
-    Optional.ofNullable(listeners.ports().get(ChartListeners.CLIENT))
+    Optional.ofNullable(listeners.ports().get(listeners.client()))
         .ifPresent(
             port -> {
               kafka.clientPort(port);
@@ -190,12 +190,13 @@ final class KafkaTranslator {
                   .clientService(brokers, service, kept -> kept.getPort().equals(port), findings)
                   .ifPresent(layout::clientService);
             });
-    Optional.ofNullable(listeners.ports().get(ChartListeners.INTERNAL))
+    Optional.ofNullable(listeners.ports().get(listeners.internal()))
         .ifPresent(
             port -> {
               kafka.internalPort(port);
               brokers.portName(port).ifPresent(name -> layout.port(PortSpec.Use.INTERNAL, name));
             });
+    listeners.addTo(layout);
     controllerPort(brokers, layout);
     List<ListenerSpec> external =
         running.isPresent() && hasAddressesOfChart()
@@ -310,7 +311,7 @@ final class KafkaTranslator {
                       && ChartListeners.addresses(broker.value("listeners"))
                           .keySet()
                           .equals(listeners.ports().keySet())
-                      && Stream.of(ChartListeners.CLIENT, ChartListeners.INTERNAL)
+                      && Stream.of(listeners.client(), listeners.internal())
                           .allMatch(
                               name ->
                                   new Endpoint(host(brokers, pod), listeners.port(name))
@@ -323,7 +324,10 @@ final class KafkaTranslator {
                         + listeners.ports().keySet()
                         + ", and the host "
                         + host(brokers, pod)
-                        + " for CLIENT and INTERNAL",
+                        + " for "
+                        + listeners.client()
+                        + " and "
+                        + listeners.internal(),
                     "upgrade the release without advertisedListeners, and use externalAccess for other addresses");
               }
             });

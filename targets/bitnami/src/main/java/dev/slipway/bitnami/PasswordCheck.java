@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import javax.security.sasl.SaslException;
 
 /** Checks the passwords of a release by logins at a broker. */
@@ -33,10 +32,7 @@ record PasswordCheck(
   SaslSpec verified(ChartSasl users) {
     SaslSpec spec = users.spec();
     Optional<Integer> port =
-        Stream.concat(Stream.of(ChartListeners.CLIENT), listeners.external().stream())
-            .filter(listeners::hasSasl)
-            .map(listeners::port)
-            .findFirst();
+        listeners.ofClientsWithSasl().stream().map(listeners::port).findFirst();
     if (port.isEmpty()) {
       return spec;
     }

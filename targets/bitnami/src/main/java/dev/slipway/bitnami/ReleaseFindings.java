@@ -7,6 +7,10 @@ import java.util.Set;
 
 /** Collects the obstacles of a release, and what its specification leaves out. */
 final class ReleaseFindings {
+  /** The fix for an obstacle that no upgrade of the release removes. */
+  static final String COPY =
+      "copy the records into a new cluster instead, such as with MirrorMaker 2";
+
   private final Set<Obstacle> obstacles = new LinkedHashSet<>();
   private final Set<String> omissions = new LinkedHashSet<>();
 

@@ -72,9 +72,10 @@ record ReleaseKafka(
   static Optional<ReleaseKafka> read(
       Dialer dialer,
       ChartNodes brokers,
-      int port,
+      ChartListeners listeners,
       ListenerSecurity login,
       ReleaseFindings findings) {
+    int port = listeners.port(listeners.internal());
     try {
       Map<String, Integer> ids = new TreeMap<>();
       try (PlainForwarder first =
@@ -96,7 +97,7 @@ record ReleaseKafka(
                   Collectors.toMap(
                       Map.Entry::getValue, broker -> new PodPort(broker.getKey(), port)));
       try (BrokerForwarder forwarder =
-          BrokerForwarder.open(ChartListeners.INTERNAL, login, pods, dialer)) {
+          BrokerForwarder.open(listeners.internal(), login, pods, dialer)) {
         return Optional.of(read(forwarder.door().clientSettings(), ids, brokers, findings));
       }
     } catch (IOException
@@ -111,7 +112,7 @@ record ReleaseKafka(
             e);
       }
       findings.refuse(
-          brokers.place() + ", listener INTERNAL",
+          brokers.place() + ", listener " + listeners.internal(),
           String.valueOf(e.getMessage()),
           "a response to Slipway as the user of the brokers",
           "check that the account may forward ports, and that the Secret has the passwords of the running pods");

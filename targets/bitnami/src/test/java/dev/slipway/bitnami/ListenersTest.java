@@ -2,7 +2,9 @@ package dev.slipway.bitnami;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.SaslUser;
+import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ class ListenersTest {
   private static final String JAAS = "listener.name.client.plain.sasl.jaas.config";
 
   private final ReleaseFindings findings = new ReleaseFindings();
+  private final LayoutSpec.Builder layout = LayoutSpec.builder();
   private final Map<String, String> settings =
       new HashMap<>(
           Map.of(
@@ -42,7 +45,12 @@ class ListenersTest {
                                 .endValueFrom()
                                 .build())),
             settings);
+    brokers
+        .container()
+        .setPorts(
+            List.of(new ContainerPortBuilder().withName("client").withContainerPort(9092).build()));
     ChartListeners listeners = ChartListeners.of(brokers);
+    listeners.addTo(layout);
     listeners.check(brokers, findings);
     return findings.obstacles().isEmpty()
         ? ChartSasl.read(
@@ -54,6 +62,7 @@ class ListenersTest {
   void refersToThePasswordsInTheSecretOfTheChart() {
     ChartSasl sasl = read("first,second").orElseThrow();
 
+    assertThat(layout.build()).isEqualTo(LayoutSpec.unspecified());
     assertThat(sasl.spec().source()).isEqualTo("users");
     assertThat(sasl.spec().listeners()).containsExactly("client");
     assertThat(sasl.spec().users())
@@ -74,6 +83,53 @@ class ListenersTest {
             "Secret shop/users, key client-passwords: no usable password of billing",
             JAAS + ": the user audit");
     assertThat(findings.obstacles().toString()).doesNotContain("hidden", "first");
+  }
+
+  @Test
+  void findsRenamedListenersByTheirUse() {
+    settings.put("listeners", "OUTSIDE://:9095,BROKER://:9094,INTERNAL://:9092");
+    settings.put("inter.broker.listener.name", "broker");
+    settings.put(
+        "listener.security.protocol.map",
+        "OUTSIDE:SASL_PLAINTEXT,BROKER:PLAINTEXT,INTERNAL:SASL_PLAINTEXT");
+
+    assertThat(read("first,second").orElseThrow().spec().listeners())
+        .containsExactly("client", "outside");
+    assertThat(layout.build())
+        .isEqualTo(
+            LayoutSpec.builder().clientListener("INTERNAL").internalListener("BROKER").build());
+  }
+
+  @Test
+  void refusesOneListenerForClientsAndBrokers() {
+    settings.put("listeners", "PLAINTEXT://:9092");
+    settings.put("inter.broker.listener.name", "PLAINTEXT");
+
+    assertThat(read("first,second")).isEmpty();
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly("listeners: [PLAINTEXT] with 'PLAINTEXT' between brokers");
+  }
+
+  @Test
+  void refusesNamesThatNoSpecificationHas() {
+    settings.put("listeners", "CLIENT://:9092,BROKER://:9094,INTERNAL://:9095");
+    settings.put("inter.broker.listener.name", "BROKER");
+    settings.put("process.roles", "broker");
+    settings.put("controller.listener.names", "QUORUM");
+
+    assertThat(read("first,second")).isEmpty();
+    assertThat(SampleNodes.obstacles(findings))
+        .containsExactly("further listeners: [INTERNAL]", "controller.listener.names: QUORUM");
+  }
+
+  @Test
+  void refusesTlsThatFollowsFromNameOfListener() {
+    settings.put("listeners", "SSL://:9092,PLAINTEXT://:9094");
+    settings.put("inter.broker.listener.name", "PLAINTEXT");
+    settings.remove("listener.security.protocol.map");
+
+    assertThat(read("first,second")).isEmpty();
+    assertThat(SampleNodes.obstacles(findings)).containsExactly("listener SSL: SSL");
   }
 
   @Test

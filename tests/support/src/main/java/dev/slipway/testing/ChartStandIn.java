@@ -75,6 +75,7 @@ public final class ChartStandIn {
   private boolean hasSasl = true;
   private String interBrokerMechanism = "PLAIN";
   private External external = External.NONE;
+  private Map<String, String> renamedListeners = Map.of();
   private boolean isSubchart;
   private boolean hasPlaintextClients;
   private final Map<String, String> furtherSettings = new TreeMap<>();
@@ -129,6 +130,12 @@ public final class ChartStandIn {
   /** Keeps SASL only between the nodes. */
   public ChartStandIn plaintextClients() {
     hasPlaintextClients = true;
+    return this;
+  }
+
+  /** Sets the values {@code listeners.client.name} and {@code listeners.interbroker.name}. */
+  public ChartStandIn listeners(String ofClients, String betweenBrokers) {
+    renamedListeners = Map.of("client", ofClients, "internal", betweenBrokers);
     return this;
   }
 
@@ -526,6 +533,10 @@ public final class ChartStandIn {
     }
   }
 
+  private String kafkaName(String listener) {
+    return renamedListeners.getOrDefault(listener, listener.toUpperCase(Locale.ROOT));
+  }
+
   private Map<String, String> settings(Nodes nodes) {
     String protocol = hasSasl ? "SASL_PLAINTEXT" : "PLAINTEXT";
     String replicas = String.valueOf(Math.min(2, brokers > 0 ? brokers : controllers));
@@ -543,19 +554,19 @@ public final class ChartStandIn {
                 "log.retention.bytes",
                 "1073741824",
                 "inter.broker.listener.name",
-                "INTERNAL",
+                kafkaName("internal"),
                 "listeners",
                 ports(nodes).entrySet().stream()
-                    .map(port -> port.getKey().toUpperCase(Locale.ROOT) + "://:" + port.getValue())
+                    .map(port -> kafkaName(port.getKey()) + "://:" + port.getValue())
                     .collect(Collectors.joining(",")),
                 "listener.security.protocol.map",
-                Stream.of("CLIENT", "INTERNAL", "EXTERNAL", "CONTROLLER")
+                Stream.of("client", "internal", "external", "controller")
                     .limit(servers > 0 ? 3 : 4)
                     .map(
                         name ->
-                            name
+                            kafkaName(name)
                                 + ":"
-                                + (hasPlaintextClients && name.matches("CLIENT|EXTERNAL")
+                                + (hasPlaintextClients && name.matches("client|external")
                                     ? "PLAINTEXT"
                                     : protocol))
                     .collect(Collectors.joining(","))));
@@ -612,8 +623,9 @@ public final class ChartStandIn {
         " username=\"inter_broker_user\" password=\"interbroker-password-placeholder\"";
     for (String listener : List.of("client", "internal", "external")) {
       boolean isInternal = listener.equals("internal");
+      String prefix = "listener.name." + kafkaName(listener).toLowerCase(Locale.ROOT);
       settings.put(
-          "listener.name." + listener + ".plain.sasl.jaas.config",
+          prefix + ".plain.sasl.jaas.config",
           plain
               + (isInternal
                   ? brokersLogin + " user_inter_broker_user=\"interbroker-password-placeholder\""
@@ -623,7 +635,7 @@ public final class ChartStandIn {
           .forEach(
               bits ->
                   settings.put(
-                      "listener.name." + listener + ".scram-sha-" + bits + ".sasl.jaas.config",
+                      prefix + ".scram-sha-" + bits + ".sasl.jaas.config",
                       "org.apache.kafka.common.security.scram.ScramLoginModule required"
                           + (isInternal ? brokersLogin : "")
                           + ";"));

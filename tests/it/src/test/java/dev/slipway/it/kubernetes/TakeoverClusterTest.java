@@ -96,6 +96,7 @@ class TakeoverClusterTest {
     ChartStandIn chart =
         chart("chart-31", 31)
             .zookeeper(1, "chart-31")
+            .listeners("INTERNAL", "BROKER")
             .brokers(2)
             .external(External.NODE_PORT)
             .install();
@@ -220,6 +221,7 @@ class TakeoverClusterTest {
         chart("chart-32", 32)
             .version("4.3.1")
             .combined(3)
+            .listeners("SASL_PLAINTEXT", "INTER_BROKER")
             .betweenBrokers("SCRAM-SHA-256")
             .asSubchart()
             .install();
@@ -284,7 +286,12 @@ class TakeoverClusterTest {
   @Repeat
   void returnsStaticQuorumWithLoadBalancersToTheChart(@TempDir Path folder) throws Exception {
     ChartStandIn chart =
-        chart("way-back", 31).combined(3).plaintext().external(External.LOAD_BALANCER).install();
+        chart("way-back", 31)
+            .combined(3)
+            .plaintext()
+            .listeners("PLAINTEXT", "INTERNAL")
+            .external(External.LOAD_BALANCER)
+            .install();
     BitnamiRelease release = release(chart);
     try (ReleaseClients clients = new ReleaseClients(real.client(), chart)) {
       Map<String, String> before = objects(chart);
