@@ -217,9 +217,7 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
           "brokers",
           "in both " + controllers.get().name() + " and " + brokers.name(),
           "in one StatefulSet",
-          "move all partitions to the brokers of "
-              + brokers.name()
-              + " with kafka-reassign-partitions.sh, upgrade the release with controller.controllerOnly=true, and remove the former brokers with kafka-cluster.sh unregister");
+          merging(controllers.get(), brokers));
     } else if (controllers.isEmpty()
         && brokers.hasRole("broker") != brokers.hasRole("controller")) {
       findings.refuse(
@@ -228,6 +226,18 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
           "both roles, or a StatefulSet with the other one in the release",
           "copy the records into a new cluster instead, such as with MirrorMaker 2");
     }
+  }
+
+  /**
+   * Returns the steps that leave brokers only in the larger StatefulSet, which can hold more
+   * replicas. If both are alike, the combined nodes stay, since they then keep their settings.
+   */
+  private static String merging(ChartNodes combined, ChartNodes brokers) {
+    String steps =
+        "move all partitions to the brokers of %s with kafka-reassign-partitions.sh, upgrade the release with %s, and remove the former brokers with kafka-cluster.sh unregister";
+    return combined.count() >= brokers.count()
+        ? steps.formatted(combined.name(), "broker.replicaCount=0")
+        : steps.formatted(brokers.name(), "controller.controllerOnly=true");
   }
 
   private void tools(List<StatefulSet> sets, ChartNodes brokers) {

@@ -290,6 +290,16 @@ public final class ChartStandIn {
     awaitReady();
   }
 
+  /** Deletes the separate brokers, as an upgrade with {@code broker.replicaCount=0} does. */
+  public void removeBrokers() {
+    brokers = 0;
+    externalAddresses.keySet().removeIf(pod -> pod.startsWith(NAME + "-broker"));
+    client.apps().statefulSets().inNamespace(namespace).withName(NAME + "-broker").delete();
+    client.services().inNamespace(namespace).list().getItems().stream()
+        .filter(service -> service.getMetadata().getName().startsWith(NAME + "-broker"))
+        .forEach(service -> client.resource(service).delete());
+  }
+
   public void awaitReady() {
     for (String in : Set.copyOf(List.of(namespace, serversNamespace))) {
       for (StatefulSet set : client.apps().statefulSets().inNamespace(in).list().getItems()) {
@@ -539,7 +549,9 @@ public final class ChartStandIn {
 
   private Map<String, String> settings(Nodes nodes) {
     String protocol = hasSasl ? "SASL_PLAINTEXT" : "PLAINTEXT";
-    String replicas = String.valueOf(Math.min(2, brokers > 0 ? brokers : controllers));
+    String replicas =
+        String.valueOf(
+            Math.min(2, Math.max(brokers, controllerRoles.contains("broker") ? controllers : 0)));
     Map<String, String> settings =
         new TreeMap<>(
             Map.of(

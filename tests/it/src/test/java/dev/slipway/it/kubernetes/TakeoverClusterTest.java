@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -51,6 +52,7 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -289,11 +291,23 @@ class TakeoverClusterTest {
         chart("way-back", 31)
             .combined(3)
             .plaintext()
+            .brokers(1)
             .listeners("PLAINTEXT", "INTERNAL")
             .external(External.LOAD_BALANCER)
             .install();
     BitnamiRelease release = release(chart);
-    try (ReleaseClients clients = new ReleaseClients(real.client(), chart)) {
+    try (ReleaseClients clients = new ReleaseClients(real.client(), chart);
+        Admin admin = clients.admin()) {
+      assertThat(release.inspect().obstacles())
+          .extracting(Obstacle::fix)
+          .anyMatch(fix -> fix.contains("broker.replicaCount=0"));
+      moveAllPartitions(admin, 0, 1);
+      chart.removeBrokers();
+      Until.met(() -> admin.describeCluster().nodes().get().size() == 3);
+      admin.unregisterBroker(100).all().get();
+      Until.met(() -> release.inspect().obstacles().isEmpty());
+      clients.assertUndisturbed("steps");
+
       Map<String, String> before = objects(chart);
       ClusterSpec spec = described(release);
       assertThat(compiled(release.inspect(), folder)).isEqualTo(spec);
@@ -320,27 +334,7 @@ class TakeoverClusterTest {
       assertThat(release.inspect().obstacles())
           .extracting(Obstacle::fix)
           .anyMatch(fix -> fix.contains("controller.controllerOnly=true"));
-      Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
-      admin
-          .describeTopics(
-              admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get())
-          .allTopicNames()
-          .get()
-          .forEach(
-              (name, topic) ->
-                  topic
-                      .partitions()
-                      .forEach(
-                          partition ->
-                              moves.put(
-                                  new TopicPartition(name, partition.partition()),
-                                  Optional.of(
-                                      new NewPartitionReassignment(
-                                          partition.partition() % 2 == 0
-                                              ? List.of(100, 101)
-                                              : List.of(101, 100))))));
-      admin.alterPartitionReassignments(moves).all().get();
-      Until.met(() -> admin.listPartitionReassignments().reassignments().get().isEmpty());
+      moveAllPartitions(admin, 100, 101);
       chart.dedicateControllers();
       // A broker that still has the controller's old address is about to be fenced.
       Until.met(
@@ -481,6 +475,22 @@ class TakeoverClusterTest {
     assertThat(pod.getLog())
         .contains("The volume lacks /var/lib/kafka/data/data/meta.properties")
         .doesNotContain("Formatting");
+  }
+
+  private static void moveAllPartitions(Admin admin, int first, int second) throws Exception {
+    Set<String> names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+    Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
+    for (TopicDescription topic : admin.describeTopics(names).allTopicNames().get().values()) {
+      for (int partition = 0; partition < topic.partitions().size(); partition++) {
+        List<Integer> replicas =
+            partition % 2 == 0 ? List.of(first, second) : List.of(second, first);
+        moves.put(
+            new TopicPartition(topic.name(), partition),
+            Optional.of(new NewPartitionReassignment(replicas)));
+      }
+    }
+    admin.alterPartitionReassignments(moves).all().get();
+    Until.met(() -> admin.listPartitionReassignments().reassignments().get().isEmpty());
   }
 
   private static void assertRefused(Runnable call, String message) {
