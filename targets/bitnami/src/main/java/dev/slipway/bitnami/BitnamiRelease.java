@@ -222,28 +222,24 @@ public final class BitnamiRelease {
   public List<String> finish() {
     return requesting(
         () -> {
-          Optional<TakeoverState> stored = state();
           TakeoverState state =
-              stored
-                  .filter(
-                      begun ->
-                          begun.phase() == TakeoverState.Phase.REPLACED
-                              || begun.phase() == TakeoverState.Phase.FINISHING)
-                  .orElseThrow(
-                      () ->
-                          new ApplyException(
-                              stored.isEmpty()
-                                  ? FailureCode.NOT_FOUND
-                                  : FailureCode.UNSUPPORTED_CHANGE,
-                              release
-                                  + ": "
-                                  + stored
-                                      .map(begun -> "its takeover is in the phase " + begun.phase())
-                                      .orElse("no unfinished takeover")
-                                  + " (expected: one that has replaced all pods); nothing was changed\n  fix: call takeOver(...) first, unless finish() has completed before"));
+              state()
+                  .orElseThrow(() -> notReplaced(FailureCode.NOT_FOUND, "no unfinished takeover"));
+          if (state.phase() != TakeoverState.Phase.REPLACED
+              && state.phase() != TakeoverState.Phase.FINISHING) {
+            throw notReplaced(
+                FailureCode.UNSUPPORTED_CHANGE, "its takeover is in the phase " + state.phase());
+          }
           Detachment detachment = Detachment.of(options.client(), state);
           return Takeover.of(options, state).finish(detachment::run);
         });
+  }
+
+  private ApplyException notReplaced(FailureCode code, String found) {
+    return new ApplyException(
+        code,
+        "%s: %s (expected: one that has replaced all pods); nothing was changed\n  fix: call takeOver(...) first, unless finish() has completed before"
+            .formatted(release, found));
   }
 
   private Optional<TakeoverState> state() {
@@ -252,13 +248,11 @@ public final class BitnamiRelease {
 
   private Takeover checked(ClusterSpec spec) {
     ReleaseFindings findings = new ReleaseFindings();
+    Optional<TakeoverState> state = state();
     Takeover takeover =
-        state()
-            .map(state -> Takeover.of(options, state))
-            .orElseGet(
-                () ->
-                    Takeover.of(
-                        options, new Inspector(options.client(), release, findings).read()));
+        state.isPresent()
+            ? Takeover.of(options, state.get())
+            : Takeover.of(options, new Inspector(options.client(), release, findings).read());
     List<?> refusals =
         findings.obstacles().isEmpty() ? takeover.refusals(spec) : findings.obstacles();
     Findings.requireNone(

@@ -3,7 +3,6 @@ package dev.slipway.bitnami;
 import dev.slipway.core.model.Secrets;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Config;
@@ -32,21 +31,19 @@ record BrokerSettings(Map<String, String> configured, Map<String, String> inForc
     Map<String, String> configured = new TreeMap<>();
     Map<String, String> inForce = new TreeMap<>();
     for (ConfigEntry entry : config.entries()) {
-      Optional.ofNullable(entry.value()).ifPresent(value -> inForce.put(entry.name(), value));
-      entry.synonyms().stream()
-          .filter(
-              synonym -> synonym.name().equals(entry.name()) && SOURCES.contains(synonym.source()))
-          .findFirst()
-          .ifPresent(
-              synonym ->
-                  configured.put(
-                      entry.name(),
-                      Objects.requireNonNullElseGet(
-                          synonym.value(),
-                          () ->
-                              SettingsTranslator.OF_AUTHORIZER.contains(entry.name())
-                                  ? declared.getOrDefault(entry.name(), Secrets.MASK)
-                                  : Secrets.MASK)));
+      String key = entry.name();
+      if (entry.value() != null) {
+        inForce.put(key, entry.value());
+      }
+      String hidden =
+          SettingsTranslator.OF_AUTHORIZER.contains(key)
+              ? declared.getOrDefault(key, Secrets.MASK)
+              : Secrets.MASK;
+      for (ConfigEntry.ConfigSynonym synonym : entry.synonyms()) {
+        if (synonym.name().equals(key) && SOURCES.contains(synonym.source())) {
+          configured.putIfAbsent(key, Objects.requireNonNullElse(synonym.value(), hidden));
+        }
+      }
     }
     return new BrokerSettings(configured, inForce);
   }

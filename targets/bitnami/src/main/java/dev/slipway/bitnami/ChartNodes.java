@@ -4,11 +4,13 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretProjection;
 import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Service;
@@ -59,22 +61,19 @@ record ChartNodes(
         .forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
     ChartNodes nodes = new ChartNodes(set, pods, new TreeMap<>(), new TreeMap<>());
     for (String pod : nodes.names()) {
-      Optional.ofNullable(
-              client
-                  .persistentVolumeClaims()
-                  .inNamespace(namespace)
-                  .withName(PodNames.DATA_CLAIM + pod)
-                  .get())
-          .ifPresent(claim -> nodes.claims.put(pod, claim));
+      String name = PodNames.DATA_CLAIM + pod;
+      PersistentVolumeClaim claim =
+          client.persistentVolumeClaims().inNamespace(namespace).withName(name).get();
+      if (claim != null) {
+        nodes.claims.put(pod, claim);
+      }
     }
-    nodes
-        .configMaps()
-        .flatMap(
-            name ->
-                Stream.ofNullable(client.configMaps().inNamespace(namespace).withName(name).get()))
-        .forEach(
-            map ->
-                nodes.settings.putAll(properties(map.getData().getOrDefault(SETTINGS_FILE, ""))));
+    for (String name : nodes.configMaps().toList()) {
+      ConfigMap map = client.configMaps().inNamespace(namespace).withName(name).get();
+      if (map != null) {
+        nodes.settings.putAll(properties(map.getData().getOrDefault(SETTINGS_FILE, "")));
+      }
+    }
     // The image makes settings from variables only if the chart mounts no file.
     if (nodes.settings.isEmpty()) {
       nodes.settings.putAll(nodes.settingsInVariables());
@@ -209,18 +208,17 @@ record ChartNodes(
 
   /** Returns the source of a variable that comes from a Secret, directly or by a mounted file. */
   Optional<SecretKey> secretOf(String name) {
-    return containers()
-        .flatMap(
-            container ->
-                Stream.concat(
-                    variable(container, name)
-                        .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
-                        .flatMap(source -> Stream.ofNullable(source.getSecretKeyRef()))
-                        .map(key -> new SecretKey(key.getName(), key.getKey())),
-                    variable(container, name + "_FILE")
-                        .flatMap(
-                            variable -> mounted(container, String.valueOf(variable.getValue())))))
-        .findFirst();
+    return containers().flatMap(container -> secretsOf(container, name)).findFirst();
+  }
+
+  private Stream<SecretKey> secretsOf(Container container, String name) {
+    return Stream.concat(
+        variable(container, name)
+            .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
+            .flatMap(source -> Stream.ofNullable(source.getSecretKeyRef()))
+            .map(key -> new SecretKey(key.getName(), key.getKey())),
+        variable(container, name + "_FILE")
+            .flatMap(variable -> mounted(container, String.valueOf(variable.getValue()))));
   }
 
   private Stream<SecretKey> mounted(Container container, String path) {
@@ -256,18 +254,13 @@ record ChartNodes(
 
   /** Returns the texts of a Secret beside the nodes; none if it is missing. */
   Map<String, String> secret(KubernetesClient client, String name) {
-    Map<String, String> texts = new HashMap<>();
-    Optional.ofNullable(client.secrets().inNamespace(namespace()).withName(name).get())
-        .ifPresent(
-            secret ->
-                secret
-                    .getData()
-                    .forEach(
-                        (key, value) ->
-                            texts.put(
-                                key,
-                                new String(
-                                    Base64.getDecoder().decode(value), StandardCharsets.UTF_8))));
+    Secret secret = client.secrets().inNamespace(namespace()).withName(name).get();
+    if (secret == null) {
+      return Map.of();
+    }
+    Map<String, String> texts = new HashMap<>(secret.getData());
+    texts.replaceAll(
+        (key, value) -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
     return texts;
   }
 }

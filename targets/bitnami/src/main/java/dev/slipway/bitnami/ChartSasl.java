@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -78,12 +79,11 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
     String source = reader.sources().first();
     ChartSasl read = new ChartSasl(sasl.source(source).build(), secrets.apply(source));
     read.check(brokers, findings);
-    return Optional.of(read).filter(valid -> findings.obstacles().size() == before);
+    return findings.obstacles().size() == before ? Optional.of(read) : Optional.empty();
   }
 
   private void check(ChartNodes brokers, ReleaseFindings findings) {
-    List<SaslUser> users = new SaslUsers(spec).all();
-    for (SaslUser user : users) {
+    for (SaslUser user : new SaslUsers(spec).all()) {
       if (SaslUsers.password(user, secret).filter(SaslUsers::fitsJaas).isEmpty()) {
         findings.refuse(
             "Secret " + brokers.namespace() + "/" + spec.source() + ", key " + user.key(),
@@ -92,48 +92,38 @@ record ChartSasl(SaslSpec spec, Map<String, String> secret) {
             "restore the Secret, or change the password and upgrade the release");
       }
     }
-    brokers
-        .settings()
-        .forEach(
-            (key, jaas) -> {
-              if (!key.endsWith("sasl.jaas.config")) {
-                return;
-              }
-              if (Stream.of(SaslMechanism.values())
-                  .map(SaslUsers::loginModule)
-                  .noneMatch(jaas::startsWith)) {
-                findings.refuse(
-                    brokers.place() + ", " + key,
-                    "another login module",
-                    "that of PLAIN or SCRAM",
-                    AS_VALUES);
-              }
-              JAAS_USER
-                  .matcher(jaas)
-                  .results()
-                  // Without SASL for clients, the chart still lists their users, but sets no
-                  // passwords.
-                  .filter(
-                      entry ->
-                          !spec.users().isEmpty()
-                              || !entry.group(2).startsWith("password-placeholder"))
-                  .filter(
-                      entry ->
-                          users.stream()
-                              .noneMatch(
-                                  user ->
-                                      user.name().equals(entry.group(1))
-                                          && (entry.group(2).contains("password-placeholder")
-                                              || SaslUsers.password(user, secret)
-                                                  .equals(Optional.of(entry.group(2))))))
-                  .forEach(
-                      entry ->
-                          findings.refuse(
-                              brokers.place() + ", " + key,
-                              "the user " + entry.group(1),
-                              "only users whose password is in the Secret " + spec.source(),
-                              AS_VALUES));
-            });
+    for (String key : brokers.settings().keySet()) {
+      if (key.endsWith("sasl.jaas.config")) {
+        checkJaas(brokers.place() + ", " + key, brokers.setting(key), findings);
+      }
+    }
+  }
+
+  private void checkJaas(String place, String jaas, ReleaseFindings findings) {
+    if (Stream.of(SaslMechanism.values()).map(SaslUsers::loginModule).noneMatch(jaas::startsWith)) {
+      findings.refuse(place, "another login module", "that of PLAIN or SCRAM", AS_VALUES);
+    }
+    for (MatchResult entry : JAAS_USER.matcher(jaas).results().toList()) {
+      if (!isOfChart(entry.group(1), entry.group(2))) {
+        findings.refuse(
+            place,
+            "the user " + entry.group(1),
+            "only users whose password is in the Secret " + spec.source(),
+            AS_VALUES);
+      }
+    }
+  }
+
+  private boolean isOfChart(String name, String password) {
+    for (SaslUser user : new SaslUsers(spec).all()) {
+      if (user.name().equals(name)
+          && (password.contains("password-placeholder")
+              || SaslUsers.password(user, secret).equals(Optional.of(password)))) {
+        return true;
+      }
+    }
+    // Without SASL for clients, the chart still lists their users, but sets no passwords.
+    return spec.users().isEmpty() && password.startsWith("password-placeholder");
   }
 
   /** Returns the protocol with the credentials of a user. */

@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.stream.Dialer;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -97,39 +98,38 @@ record ChartZooKeeper(ChartNodes servers, ReleaseFindings findings) {
                 .replaceFirst("[:,].*", "")
                 .replaceFirst("\\.svc(\\..*)?$", "")
                 .split("\\.", -1));
-    return IntStream.range(0, Math.min(2, parts.size()))
-        .filter(service -> parts.size() - service <= 2)
-        .boxed()
-        .flatMap(
-            service ->
-                behind(
-                    client,
-                    service + 1 < parts.size() ? parts.get(service + 1) : namespace,
-                    parts.get(service)))
-        .findFirst();
+    for (int service = Math.max(0, parts.size() - 2);
+        service < Math.min(2, parts.size());
+        service++) {
+      String in = service + 1 < parts.size() ? parts.get(service + 1) : namespace;
+      Optional<StatefulSet> set = behind(client, in, parts.get(service));
+      if (set.isPresent()) {
+        return set;
+      }
+    }
+    return Optional.empty();
   }
 
-  private static Stream<StatefulSet> behind(
+  private static Optional<StatefulSet> behind(
       KubernetesClient client, String namespace, String name) {
     try {
-      return Stream.ofNullable(client.services().inNamespace(namespace).withName(name).get())
-          .flatMap(
-              service ->
-                  PagedList.of(client.apps().statefulSets().inNamespace(namespace)).stream()
-                      .filter(
-                          set -> {
-                            ChartNodes nodes = new ChartNodes(set, Map.of(), Map.of(), Map.of());
-                            return nodes.isSelectedBy(service)
-                                && nodes.variable("ZOO_SERVERS").isPresent()
-                                && nodes.container().getName().equals("zookeeper");
-                          }))
-          .toList()
-          .stream();
+      Service service = client.services().inNamespace(namespace).withName(name).get();
+      if (service == null) {
+        return Optional.empty();
+      }
+      for (StatefulSet set : PagedList.of(client.apps().statefulSets().inNamespace(namespace))) {
+        ChartNodes nodes = new ChartNodes(set, Map.of(), Map.of(), Map.of());
+        if (nodes.isSelectedBy(service)
+            && nodes.variable("ZOO_SERVERS").isPresent()
+            && nodes.isZooKeeper()) {
+          return Optional.of(set);
+        }
+      }
     } catch (KubernetesClientException e) {
       // The part of a host name may be no namespace, or one of others.
       FactsReader.requireForbidden(e);
-      return Stream.empty();
     }
+    return Optional.empty();
   }
 
   private int clientPort() {
@@ -141,17 +141,13 @@ record ChartZooKeeper(ChartNodes servers, ReleaseFindings findings) {
   }
 
   ZooKeeperSpec read(String chroot, Optional<String> clientService) {
+    String version =
+        servers.version().or(servers::versionOfChart).orElse(ZooKeeperSpec.DEFAULT_VERSION);
     ZooKeeperSpec.Builder spec =
         ZooKeeperSpec.builder()
             .servers(servers.count())
             .chroot(chroot)
-            .version(
-                Versions.later(
-                    ZooKeeperSpec.DEFAULT_VERSION,
-                    servers
-                        .version()
-                        .or(servers::versionOfChart)
-                        .orElse(ZooKeeperSpec.DEFAULT_VERSION)));
+            .version(Versions.later(ZooKeeperSpec.DEFAULT_VERSION, version));
     NodeOptions options = new NodeOptions(servers, findings);
     options.addTo(spec);
     List<MatchResult> members =
@@ -175,13 +171,10 @@ record ChartZooKeeper(ChartNodes servers, ReleaseFindings findings) {
             .layout(firstId, "/bitnami/zookeeper/data")
             .port(
                 PortSpec.Use.CLIENT, servers.portName(clientPort()).orElse("client"), clientPort());
-    members.stream()
-        .limit(1)
-        .forEach(
-            member ->
-                layout
-                    .port(PortSpec.Use.PEER, "follower", Integer.parseInt(member.group(2)))
-                    .port(PortSpec.Use.ELECTION, "election", Integer.parseInt(member.group(3))));
+    if (!members.isEmpty()) {
+      layout.port(PortSpec.Use.PEER, "follower", Integer.parseInt(members.get(0).group(2)));
+      layout.port(PortSpec.Use.ELECTION, "election", Integer.parseInt(members.get(0).group(3)));
+    }
     clientService.ifPresent(layout::clientService);
     return spec.layout(layout.build()).settings(settings()).build();
   }

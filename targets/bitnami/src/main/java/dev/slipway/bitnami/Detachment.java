@@ -6,6 +6,7 @@ import dev.slipway.kubernetes.internal.takeover.ObjectEdits;
 import dev.slipway.kubernetes.internal.takeover.TakeoverState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
@@ -13,9 +14,10 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBui
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,26 +49,15 @@ record Detachment(KubernetesClient client, TakeoverState state, List<HelmRelease
             });
     List<String> remaining = new ArrayList<>();
     for (HelmRelease release : releases) {
-      release
-          .detach(
-              client,
-              sets.stream()
-                  .filter(
-                      set ->
-                          release
-                              .name()
-                              .equals(
-                                  set.getMetadata()
-                                      .getAnnotations()
-                                      .get("meta.helm.sh/release-name")))
-                  .map(
-                      set ->
-                          set.getMetadata()
-                              .getLabels()
-                              .getOrDefault("helm.sh/chart", "")
-                              .replaceFirst("-\\d+\\.\\d+\\.\\d+.*", ""))
-                  .collect(Collectors.toSet()))
-          .ifPresent(remaining::add);
+      Set<String> charts = new HashSet<>();
+      for (StatefulSet set : sets) {
+        ObjectMeta metadata = set.getMetadata();
+        if (release.name().equals(metadata.getAnnotations().get("meta.helm.sh/release-name"))) {
+          String chart = metadata.getLabels().getOrDefault("helm.sh/chart", "");
+          charts.add(chart.replaceFirst("-\\d+\\.\\d+\\.\\d+.*", ""));
+        }
+      }
+      release.detach(client, charts).ifPresent(remaining::add);
     }
     GitOps.of(sets).forEach(tool -> remaining.add(tool.removal()));
     return remaining;

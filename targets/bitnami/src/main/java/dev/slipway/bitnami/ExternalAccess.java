@@ -53,14 +53,11 @@ record ExternalAccess(
           "Cluster, since a new pod may run on another Kubernetes node",
           "upgrade the release with that policy");
     }
-    Optional<ExposureSpec> managed =
-        Optional.of(own)
-            .filter(
-                all ->
-                    all.size() == advertised.size()
-                        && all.stream()
-                            .allMatch(service -> service.getSpec().getPorts().size() == 1))
-            .flatMap(all -> nodePorts(all).or(() -> loadBalancers(all)));
+    Optional<ExposureSpec> managed = Optional.empty();
+    if (own.size() == advertised.size()
+        && all(index -> own.get(index).getSpec().getPorts().size() == 1)) {
+      managed = nodePorts(own).or(() -> loadBalancers(own));
+    }
     if (managed.isEmpty() && !own.isEmpty()) {
       findings.omit(
           "the Services of the listener "

@@ -47,47 +47,39 @@ record GitOps(String owner, String suspension, String removal) {
   }
 
   private static Optional<GitOps> argo(ObjectMeta set) {
-    return Optional.ofNullable(set.getAnnotations().get(ARGO + "tracking-id"))
-        .map(id -> id.replaceFirst(":.*", ""))
-        .or(() -> Optional.ofNullable(set.getLabels().get(ARGO + "instance")))
-        .or(
-            () ->
-                Optional.ofNullable(set.getLabels().get(Labels.INSTANCE))
-                    .filter(
-                        name ->
-                            set.getManagedFields().stream()
-                                .anyMatch(entry -> entry.getManager().startsWith("argocd"))))
-        .map(
-            name ->
-                new GitOps(
-                    "Argo CD, Application " + name,
-                    "run argocd app set " + name + " --sync-policy none, and don't sync it",
-                    "remove Kafka from the sources of the Argo CD Application "
-                        + name
-                        + " before it syncs again; if it has nothing else, run argocd app delete "
-                        + name
-                        + " --cascade=false"));
+    String id = set.getAnnotations().get(ARGO + "tracking-id");
+    String name = id != null ? id.replaceFirst(":.*", "") : set.getLabels().get(ARGO + "instance");
+    if (name == null
+        && set.getManagedFields().stream()
+            .anyMatch(entry -> entry.getManager().startsWith("argocd"))) {
+      name = set.getLabels().get(Labels.INSTANCE);
+    }
+    if (name == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new GitOps(
+            "Argo CD, Application " + name,
+            "run argocd app set " + name + " --sync-policy none, and don't sync it",
+            "remove Kafka from the sources of the Argo CD Application %s before it syncs again; if it has nothing else, run argocd app delete %s --cascade=false"
+                .formatted(name, name)));
   }
 
   private static Optional<GitOps> flux(ObjectMeta set, String group, String kind) {
     String prefix = group + ".toolkit.fluxcd.io/";
-    return Optional.ofNullable(set.getLabels().get(prefix + "name"))
-        .map(
-            name -> {
-              String namespace =
-                  set.getLabels().getOrDefault(prefix + "namespace", set.getNamespace());
-              String object = kind + " " + namespace + "/" + name;
-              return new GitOps(
-                  "Flux, " + object,
-                  "run flux suspend "
-                      + kind.toLowerCase(Locale.ROOT)
-                      + " "
-                      + name
-                      + " --namespace "
-                      + namespace,
-                  "remove Kafka from the sources of Flux's "
-                      + object
-                      + " before you resume it; if it has nothing else, delete it while it is suspended");
-            });
+    String name = set.getLabels().get(prefix + "name");
+    if (name == null) {
+      return Optional.empty();
+    }
+    String namespace = set.getLabels().getOrDefault(prefix + "namespace", set.getNamespace());
+    String object = kind + " " + namespace + "/" + name;
+    return Optional.of(
+        new GitOps(
+            "Flux, " + object,
+            "run flux suspend %s %s --namespace %s"
+                .formatted(kind.toLowerCase(Locale.ROOT), name, namespace),
+            "remove Kafka from the sources of Flux's "
+                + object
+                + " before you resume it; if it has nothing else, delete it while it is suspended"));
   }
 }

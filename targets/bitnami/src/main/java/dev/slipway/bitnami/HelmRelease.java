@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,34 +37,28 @@ record HelmRelease(String namespace, String name, List<Secret> revisions) {
 
   /** Reads the releases that have installed these StatefulSets. */
   static List<HelmRelease> of(KubernetesClient client, List<StatefulSet> sets) {
-    return sets.stream()
-        .map(StatefulSet::getMetadata)
-        .filter(set -> set.getAnnotations().containsKey("meta.helm.sh/release-name"))
-        .map(
-            set ->
-                Map.entry(
-                    set.getAnnotations()
-                        .getOrDefault("meta.helm.sh/release-namespace", set.getNamespace()),
-                    set.getAnnotations().getOrDefault("meta.helm.sh/release-name", "")))
-        .distinct()
-        .map(
-            release ->
-                new HelmRelease(
-                    release.getKey(),
-                    release.getValue(),
-                    PagedList.of(
-                            client
-                                .secrets()
-                                .inNamespace(release.getKey())
-                                .withLabel("name", release.getValue())
-                                .withLabelIn(OWNER, HELM, HIDDEN))
-                        .stream()
-                        .filter(secret -> label(secret, "version").matches("\\d{1,9}"))
-                        .sorted(
-                            Comparator.comparing(
-                                secret -> Integer.parseInt(label(secret, "version"))))
-                        .toList()))
-        .toList();
+    Map<String, HelmRelease> releases = new LinkedHashMap<>();
+    for (StatefulSet set : sets) {
+      Map<String, String> annotations = set.getMetadata().getAnnotations();
+      String name = annotations.get("meta.helm.sh/release-name");
+      String namespace =
+          annotations.getOrDefault(
+              "meta.helm.sh/release-namespace", set.getMetadata().getNamespace());
+      if (name != null) {
+        releases.computeIfAbsent(namespace + "/" + name, key -> read(client, namespace, name));
+      }
+    }
+    return List.copyOf(releases.values());
+  }
+
+  private static HelmRelease read(KubernetesClient client, String namespace, String name) {
+    var named = client.secrets().inNamespace(namespace).withLabel("name", name);
+    List<Secret> revisions =
+        PagedList.of(named.withLabelIn(OWNER, HELM, HIDDEN)).stream()
+            .filter(secret -> label(secret, "version").matches("\\d{1,9}"))
+            .sorted(Comparator.comparing(secret -> Integer.parseInt(label(secret, "version"))))
+            .toList();
+    return new HelmRelease(namespace, name, revisions);
   }
 
   private static String label(Secret secret, String key) {
@@ -75,19 +70,14 @@ record HelmRelease(String namespace, String name, List<Secret> revisions) {
   }
 
   void check(ReleaseFindings findings) {
-    latest()
-        .map(secret -> label(secret, "status"))
-        .filter(status -> status.startsWith("pending") || status.equals("uninstalling"))
-        .ifPresent(
-            status ->
-                findings.refuse(
-                    "status of the Helm release " + name,
-                    status,
-                    "no operation in progress",
-                    "wait for its end, or run helm rollback "
-                        + name
-                        + " --namespace "
-                        + namespace));
+    String status = latest().map(secret -> label(secret, "status")).orElse("");
+    if (status.startsWith("pending") || status.equals("uninstalling")) {
+      findings.refuse(
+          "status of the Helm release " + name,
+          status,
+          "no operation in progress",
+          "wait for its end, or run helm rollback " + name + " --namespace " + namespace);
+    }
   }
 
   /** Returns the metadata of the installed chart; a missing node if it can't be read. */

@@ -2,7 +2,6 @@ package dev.slipway.bitnami;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExistingZooKeeper;
-import dev.slipway.core.model.MetadataQuorum;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.ApplyException;
@@ -19,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Describes a release from its live objects and from its Kafka. It changes nothing. */
@@ -34,53 +34,40 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
    * @throws ApplyException if there are none
    */
   static List<StatefulSet> kafkaOf(KubernetesClient client, Release release) {
-    List<StatefulSet> ofKafka =
-        PagedList.of(client.apps().statefulSets().inNamespace(release.namespace())).stream()
-            .filter(
-                set ->
-                    COMPONENTS.contains(label(set, Labels.COMPONENT))
-                        && set.getSpec().getReplicas() > 0)
-            .toList();
-    List<StatefulSet> all =
-        ofKafka.stream().filter(set -> label(set, Labels.INSTANCE).equals(release.name())).toList();
-    List<StatefulSet> sets =
-        all.stream()
-            .filter(
-                set ->
-                    !set.getMetadata().getLabels().containsKey(Labels.CLUSTER)
-                        && set.getSpec()
-                            .getTemplate()
-                            .getSpec()
-                            .getContainers()
-                            .get(0)
-                            .getName()
-                            .equals("kafka"))
-            .sorted(Comparator.comparing(set -> !label(set, Labels.COMPONENT).equals(CONTROLLERS)))
-            .toList();
-    if (sets.isEmpty()) {
+    Set<String> releases = new TreeSet<>();
+    List<String> clusters = new ArrayList<>();
+    List<StatefulSet> sets = new ArrayList<>();
+    for (StatefulSet set :
+        PagedList.of(client.apps().statefulSets().inNamespace(release.namespace()))) {
+      if (!COMPONENTS.contains(label(set, Labels.COMPONENT)) || set.getSpec().getReplicas() == 0) {
+        continue;
+      }
+      releases.add(label(set, Labels.INSTANCE));
+      if (!label(set, Labels.INSTANCE).equals(release.name())) {
+        continue;
+      }
+      String cluster = set.getMetadata().getLabels().get(Labels.CLUSTER);
+      String container = set.getSpec().getTemplate().getSpec().getContainers().get(0).getName();
+      if (cluster != null) {
+        clusters.add(cluster);
+      } else if (container.equals("kafka")) {
+        sets.add(set);
+      }
+    }
+    if (!sets.isEmpty()) {
+      sets.sort(Comparator.comparing(set -> !label(set, Labels.COMPONENT).equals(CONTROLLERS)));
+      return sets;
+    }
+    if (!clusters.isEmpty()) {
       throw new ApplyException(
           FailureCode.NOT_FOUND,
-          release
-              + ": "
-              + all.stream()
-                  .flatMap(
-                      set -> Stream.ofNullable(set.getMetadata().getLabels().get(Labels.CLUSTER)))
-                  .findFirst()
-                  .map(
-                      cluster ->
-                          "it is the cluster '"
-                              + cluster
-                              + "' of Slipway (expected: a release that isn't taken over for good)\n  fix: use KubernetesTarget for it")
-                  .orElse(
-                      "no running StatefulSet of Bitnami's Kafka chart (expected: one of the releases "
-                          + ofKafka.stream()
-                              .map(set -> label(set, Labels.INSTANCE))
-                              .distinct()
-                              .sorted()
-                              .toList()
-                          + ")\n  fix: use the name and the namespace that helm list --all-namespaces shows"));
+          "%s: it is the cluster '%s' of Slipway (expected: a release that isn't taken over for good)\n  fix: use KubernetesTarget for it"
+              .formatted(release, clusters.get(0)));
     }
-    return sets;
+    throw new ApplyException(
+        FailureCode.NOT_FOUND,
+        "%s: no running StatefulSet of Bitnami's Kafka chart (expected: one of the releases %s)\n  fix: use the name and the namespace that helm list --all-namespaces shows"
+            .formatted(release, releases));
   }
 
   private static String label(StatefulSet set, String key) {
@@ -91,7 +78,8 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
     List<ChartNodes> kafka =
         kafkaOf(client, release).stream().map(set -> ChartNodes.read(client, set)).toList();
     ChartNodes brokers = kafka.get(kafka.size() - 1);
-    Optional<ChartNodes> controllers = Optional.of(kafka.get(0)).filter(nodes -> kafka.size() > 1);
+    Optional<ChartNodes> controllers =
+        kafka.size() > 1 ? Optional.of(kafka.get(0)) : Optional.empty();
     roles(kafka, brokers, controllers);
     Optional<ExistingZooKeeper> connect =
         Optional.of(brokers.setting("zookeeper.connect"))
@@ -109,14 +97,10 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
     all.forEach(nodes -> new NodeChecks(nodes, findings).run());
     tools(sets, brokers);
 
-    String name =
-        brokers
-            .name()
-            .replaceFirst(
-                label(brokers.set(), Labels.COMPONENT).equals("kafka")
-                    ? "$^"
-                    : "-(broker|controller)$",
-                "");
+    String name = brokers.name();
+    if (!label(brokers.set(), Labels.COMPONENT).equals("kafka")) {
+      name = name.replaceFirst("-(broker|controller)$", "");
+    }
     KafkaTranslator translator =
         KafkaTranslator.connect(client, brokers, controllers, objects, findings);
     ClusterSpec.Builder spec =
@@ -125,14 +109,12 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
             .namespaces(
                 NamespacesSpec.existing(servers.orElse(brokers).namespace(), release.namespace()));
     translator.addTo(spec, name);
-    connect.ifPresent(
-        existing ->
-            spec.quorum(
-                servers
-                    .<MetadataQuorum>map(nodes -> zookeeper(nodes, existing.chroot(), objects))
-                    .orElse(existing)));
     if (connect.isEmpty()) {
       spec.quorum(translator.kraft());
+    } else if (servers.isEmpty()) {
+      spec.quorum(connect.get());
+    } else {
+      spec.quorum(zookeeper(servers.get(), connect.get().chroot(), objects));
     }
     if (connect.isPresent()
         && (brokers.variable("KAFKA_ZOOKEEPER_USER").isPresent()
@@ -200,19 +182,16 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
 
   private void roles(List<ChartNodes> kafka, ChartNodes brokers, Optional<ChartNodes> controllers) {
     if (kafka.size() > 2
-        || controllers
-            .filter(
-                nodes ->
-                    !nodes.hasRole("controller")
-                        || !brokers.hasRole("broker")
-                        || brokers.hasRole("controller"))
-            .isPresent()) {
+        || (controllers.isPresent()
+            && (!controllers.get().hasRole("controller")
+                || !brokers.hasRole("broker")
+                || brokers.hasRole("controller")))) {
       findings.refuse(
           "StatefulSets of Kafka",
           kafka.stream().map(ChartNodes::name).toList(),
           "those of one cluster that doesn't migrate to KRaft",
           "complete the migration or roll it back first");
-    } else if (controllers.filter(nodes -> nodes.hasRole("broker")).isPresent()) {
+    } else if (controllers.isPresent() && controllers.get().hasRole("broker")) {
       findings.refuse(
           "brokers",
           "in both " + controllers.get().name() + " and " + brokers.name(),
@@ -224,7 +203,7 @@ record Inspector(KubernetesClient client, Release release, ReleaseFindings findi
           brokers.place() + ", process.roles",
           brokers.setting("process.roles"),
           "both roles, or a StatefulSet with the other one in the release",
-          "copy the records into a new cluster instead, such as with MirrorMaker 2");
+          ReleaseFindings.COPY);
     }
   }
 

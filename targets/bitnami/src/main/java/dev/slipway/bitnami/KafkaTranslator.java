@@ -18,6 +18,7 @@ import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.stream.PortForwardDialer;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,9 +34,6 @@ import java.util.stream.Stream;
  * over what the chart declares.
  */
 final class KafkaTranslator {
-
-  private static final String COPY =
-      "copy the records into a new cluster instead, such as with MirrorMaker 2";
 
   private final KubernetesClient client;
   private final ChartNodes brokers;
@@ -181,21 +178,19 @@ final class KafkaTranslator {
         options.layout(
             firstBrokerId(),
             folder(brokers, first().map(BrokerSettings::configured).orElse(brokers.settings())));
-    Optional.ofNullable(listeners.ports().get(listeners.client()))
-        .ifPresent(
-            port -> {
-              kafka.clientPort(port);
-              brokers.portName(port).ifPresent(name -> layout.port(PortSpec.Use.CLIENT, name));
-              objects
-                  .clientService(brokers, service, kept -> kept.getPort().equals(port), findings)
-                  .ifPresent(layout::clientService);
-            });
-    Optional.ofNullable(listeners.ports().get(listeners.internal()))
-        .ifPresent(
-            port -> {
-              kafka.internalPort(port);
-              brokers.portName(port).ifPresent(name -> layout.port(PortSpec.Use.INTERNAL, name));
-            });
+    Integer clientPort = listeners.ports().get(listeners.client());
+    if (clientPort != null) {
+      kafka.clientPort(clientPort);
+      brokers.portName(clientPort).ifPresent(name -> layout.port(PortSpec.Use.CLIENT, name));
+      objects
+          .clientService(brokers, service, kept -> kept.getPort().equals(clientPort), findings)
+          .ifPresent(layout::clientService);
+    }
+    Integer internalPort = listeners.ports().get(listeners.internal());
+    if (internalPort != null) {
+      kafka.internalPort(internalPort);
+      brokers.portName(internalPort).ifPresent(name -> layout.port(PortSpec.Use.INTERNAL, name));
+    }
     listeners.addTo(layout);
     controllerPort(brokers, layout);
     List<ListenerSpec> external =
@@ -206,27 +201,20 @@ final class KafkaTranslator {
     layout.shortLoadBalancerNames(
         external.stream()
             .anyMatch(listener -> listener.exposure() instanceof LoadBalancerPerBroker));
-    sasl.map(
-            users ->
-                running.isPresent()
-                    ? new PasswordCheck(client, brokers, listeners, findings).verified(users)
-                    : users.spec())
-        .ifPresent(kafka::sasl);
+    if (sasl.isPresent()) {
+      PasswordCheck passwords = new PasswordCheck(client, brokers, listeners, findings);
+      kafka.sasl(running.isPresent() ? passwords.verified(sasl.get()) : sasl.get().spec());
+    }
     running.ifPresent(state -> state.topics().forEach(kafka::topic));
     spec.kafka(kafka.layout(layout.build()).build());
   }
 
   private Map<String, String> brokerSettings() {
+    Map<String, BrokerSettings> byPod = byPod();
+    BrokerSettings declared = new BrokerSettings(brokers.settings(), brokers.settings());
+    brokers.names().forEach(pod -> byPod.putIfAbsent(pod, declared));
     Map<String, String> selected =
-        settings.ofBrokers(
-            running.isPresent()
-                ? byPod()
-                : brokers.names().stream()
-                    .collect(
-                        Collectors.toMap(
-                            pod -> pod,
-                            pod -> new BrokerSettings(brokers.settings(), brokers.settings()))),
-            running.map(ReleaseKafka::internalReplicas).orElse(Map.of()));
+        settings.ofBrokers(byPod, running.map(ReleaseKafka::internalReplicas).orElse(Map.of()));
     if (protocol().isPresent() && !selected.containsKey("zookeeper.connection.timeout.ms")) {
       findings.omit("a starting broker will wait up to two minutes for ZooKeeper");
     }
@@ -239,12 +227,10 @@ final class KafkaTranslator {
   }
 
   private static void controllerPort(ChartNodes nodes, LayoutSpec.Builder layout) {
-    Optional.ofNullable(ChartListeners.of(nodes).ports().get(ChartListeners.CONTROLLER))
-        .filter(port -> nodes.hasRole("controller"))
-        .ifPresent(
-            port ->
-                layout.port(
-                    PortSpec.Use.CONTROLLER, nodes.portName(port).orElse("controller"), port));
+    Integer port = ChartListeners.of(nodes).ports().get(ChartListeners.CONTROLLER);
+    if (port != null && nodes.hasRole("controller")) {
+      layout.port(PortSpec.Use.CONTROLLER, nodes.portName(port).orElse("controller"), port);
+    }
   }
 
   private static int declaredFirstId(ChartNodes nodes) {
@@ -267,7 +253,7 @@ final class KafkaTranslator {
           brokers.place() + ", ids of the brokers",
           own,
           "a first id plus the ordinal of each pod",
-          COPY);
+          ReleaseFindings.COPY);
     }
     Set<String> others = new TreeSet<>(ids.keySet());
     Stream.concat(Stream.of(brokers), controllers.stream())
@@ -302,75 +288,55 @@ final class KafkaTranslator {
    */
   private boolean hasAddressesOfChart() {
     int before = findings.obstacles().size();
-    byPod()
-        .forEach(
-            (pod, broker) -> {
-              Map<String, Endpoint> advertised = advertised(broker);
-              boolean isAsPlanned =
-                  advertised.keySet().containsAll(listeners.external())
-                      && ChartListeners.addresses(broker.value("listeners"))
-                          .keySet()
-                          .equals(listeners.ports().keySet())
-                      && Stream.of(listeners.client(), listeners.internal())
-                          .allMatch(
-                              name ->
-                                  new Endpoint(host(brokers, pod), listeners.port(name))
-                                      .equals(advertised.get(name)));
-              if (!isAsPlanned) {
-                findings.refuse(
-                    "advertised listeners of " + pod,
-                    broker.value("advertised.listeners"),
-                    "all of "
-                        + listeners.ports().keySet()
-                        + ", and the host "
-                        + host(brokers, pod)
-                        + " for "
-                        + listeners.client()
-                        + " and "
-                        + listeners.internal(),
-                    "upgrade the release without advertisedListeners, and use externalAccess for other addresses");
-              }
-            });
+    for (Map.Entry<String, BrokerSettings> broker : byPod().entrySet()) {
+      String host = host(brokers, broker.getKey());
+      if (!isAsPlanned(broker.getValue(), host)) {
+        findings.refuse(
+            "advertised listeners of " + broker.getKey(),
+            broker.getValue().value("advertised.listeners"),
+            "all of %s, and the host %s for %s and %s"
+                .formatted(
+                    listeners.ports().keySet(), host, listeners.client(), listeners.internal()),
+            "upgrade the release without advertisedListeners, and use externalAccess for other addresses");
+      }
+    }
     return findings.obstacles().size() == before;
+  }
+
+  private boolean isAsPlanned(BrokerSettings broker, String host) {
+    Map<String, Endpoint> advertised = advertised(broker);
+    Set<String> bound = ChartListeners.addresses(broker.value("listeners")).keySet();
+    return advertised.keySet().containsAll(listeners.external())
+        && bound.equals(listeners.ports().keySet())
+        && Stream.of(listeners.client(), listeners.internal())
+            .allMatch(
+                name -> new Endpoint(host, listeners.port(name)).equals(advertised.get(name)));
   }
 
   private Optional<ListenerSpec> external(String name) {
     int port = listeners.port(name);
-    List<Service> own = objects.services();
-    brokers
-        .portName(port)
-        .ifPresent(
-            portName ->
-                PagedList.of(client.services().inNamespace(brokers.namespace())).stream()
-                    .filter(
-                        service ->
-                            own.stream()
-                                    .noneMatch(
-                                        one ->
-                                            one.getMetadata()
-                                                .getName()
-                                                .equals(service.getMetadata().getName()))
-                                && brokers.isSelectedBy(service)
-                                && service.getSpec().getPorts().stream()
-                                    .anyMatch(
-                                        one -> portName.equals(one.getTargetPort().getStrVal())))
-                    .forEach(
-                        service ->
-                            findings.refuse(
-                                Ownership.named(service) + ", targetPort",
-                                portName,
-                                "a number, since new pods have another name for this port",
-                                "set it to " + port)));
-    return new ExternalAccess(
-            brokers,
-            name,
-            port,
-            byPod().values().stream()
-                .map(broker -> Objects.requireNonNull(advertised(broker).get(name)))
-                .toList(),
-            own,
-            findings)
-        .read();
+    brokers.portName(port).ifPresent(portName -> checkOtherServices(portName, port));
+    List<Endpoint> addresses =
+        byPod().values().stream()
+            .map(broker -> Objects.requireNonNull(advertised(broker).get(name)))
+            .toList();
+    return new ExternalAccess(brokers, name, port, addresses, objects.services(), findings).read();
+  }
+
+  private void checkOtherServices(String portName, int port) {
+    List<String> own = objects.services().stream().map(one -> one.getMetadata().getName()).toList();
+    for (Service service : PagedList.of(client.services().inNamespace(brokers.namespace()))) {
+      if (!own.contains(service.getMetadata().getName())
+          && brokers.isSelectedBy(service)
+          && service.getSpec().getPorts().stream()
+              .anyMatch(one -> portName.equals(one.getTargetPort().getStrVal()))) {
+        findings.refuse(
+            Ownership.named(service) + ", targetPort",
+            portName,
+            "a number, since new pods have another name for this port",
+            "set it to " + port);
+      }
+    }
   }
 
   /** Returns the quorum of a cluster without ZooKeeper. */
@@ -382,9 +348,9 @@ final class KafkaTranslator {
             : running
                 .flatMap(kafka -> kafka.voters().stream().findFirst())
                 .orElseGet(() -> declaredFirstId(voters));
-    running
-        .filter(kafka -> voters.hasRole("controller"))
-        .ifPresent(kafka -> checkQuorum(kafka, voters, firstId));
+    if (running.isPresent() && voters.hasRole("controller")) {
+      checkQuorum(running.get(), voters, firstId);
+    }
     if (controllers.isEmpty()) {
       return new CombinedKraft();
     }
@@ -401,16 +367,10 @@ final class KafkaTranslator {
 
   private void checkQuorum(ReleaseKafka kafka, ChartNodes voters, int firstId) {
     int port = ChartListeners.of(voters).ports().getOrDefault(ChartListeners.CONTROLLER, 0);
-    List<String> planned =
-        IntStream.range(0, voters.count())
-            .mapToObj(
-                ordinal ->
-                    (firstId + ordinal)
-                        + "@"
-                        + host(voters, voters.names().get(ordinal))
-                        + ":"
-                        + port)
-            .toList();
+    List<String> planned = new ArrayList<>();
+    for (String pod : voters.names()) {
+      planned.add((firstId + planned.size()) + "@" + host(voters, pod) + ":" + port);
+    }
     String configured = first().orElseThrow().value("controller.quorum.voters");
     if (!kafka.voters().equals(consecutive(firstId, voters.count()))
         || (!kafka.hasDynamicQuorum()
@@ -420,36 +380,30 @@ final class KafkaTranslator {
           "controllers",
           kafka.hasDynamicQuorum() ? kafka.voters() : configured,
           String.join(",", planned),
-          COPY);
+          ReleaseFindings.COPY);
     }
+    String id = kafka.clusterId();
+    String stored = storedClusterId(voters).orElse(id);
     // Kafka may have changed the last character of the id when it formatted the folders.
-    Optional<String> stored =
-        Stream.of("KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID")
-            .flatMap(
-                name ->
-                    voters
-                        .variable(name)
-                        .or(
-                            () ->
-                                voters
-                                    .secretOf(name)
-                                    .flatMap(
-                                        source ->
-                                            Optional.ofNullable(
-                                                voters
-                                                    .secret(client, source.secret())
-                                                    .get(source.key()))))
-                        .stream())
-            .findFirst();
-    stored
-        .filter(id -> !id.regionMatches(0, kafka.clusterId(), 0, kafka.clusterId().length() - 1))
-        .ifPresent(
-            id ->
-                findings.refuse(
-                    voters.place() + ", cluster id",
-                    id,
-                    kafka.clusterId()
-                        + ", the id of the running cluster, without which the chart's pods can't start again",
-                    "restore it in the release"));
+    if (!stored.regionMatches(0, id, 0, id.length() - 1)) {
+      findings.refuse(
+          voters.place() + ", cluster id",
+          stored,
+          id + ", the id of the running cluster, without which the chart's pods can't start again",
+          "restore it in the release");
+    }
+  }
+
+  private Optional<String> storedClusterId(ChartNodes voters) {
+    for (String name : List.of("KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID")) {
+      Optional<String> id = voters.variable(name);
+      if (id.isEmpty()) {
+        id = voters.secretOf(name).map(key -> voters.secret(client, key.secret()).get(key.key()));
+      }
+      if (id.isPresent()) {
+        return id;
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 
 /** Finds the obstacles in the StatefulSet, the pods and the claims of one kind of node. */
 record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
-  private static final String COPY =
-      "copy the records into a new cluster instead, such as with MirrorMaker 2";
   private static final Set<String> INIT_CONTAINERS =
       Set.of("kafka-init", "prepare-config", "volume-permissions", "auto-discovery");
   private static final Set<String> CONFIG_MAP_VOLUMES =
@@ -45,7 +43,7 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
         nodes.place() + ", " + what,
         value,
         expectation,
-        fix.equals(COPY) && nodes.isZooKeeper() ? "use withoutZooKeeper()" : fix);
+        fix.equals(ReleaseFindings.COPY) && nodes.isZooKeeper() ? "use withoutZooKeeper()" : fix);
   }
 
   private void rollout() {
@@ -80,7 +78,7 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
     }
     if (set.getSpec().getOrdinals() != null
         && !Integer.valueOf(0).equals(set.getSpec().getOrdinals().getStart())) {
-      refuse("first ordinal", set.getSpec().getOrdinals().getStart(), "0", COPY);
+      refuse("first ordinal", set.getSpec().getOrdinals().getStart(), "0", ReleaseFindings.COPY);
     }
   }
 
@@ -96,7 +94,7 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
           "claim templates",
           templates,
           "only data, as with persistence.enabled=true and without existingClaim and dataLogDir",
-          COPY);
+          ReleaseFindings.COPY);
       return;
     }
     StatefulSetPersistentVolumeClaimRetentionPolicy policy =

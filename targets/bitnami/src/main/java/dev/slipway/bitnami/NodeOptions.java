@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -90,7 +93,7 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
     spec.resources(withHeap(PodTemplateReader.resources(container.get("resources")).build()));
     spec.placement(reader.placement());
     spec.pod(pod(reader.options(container), pod, container));
-    storage().ifPresent(spec::storage);
+    dataTemplate().forEach(claim -> spec.storage(storage(claim)));
     Stream.of(pod, container)
         .forEach(owner -> DEFAULTS.forEach((key, value) -> owner.get(key).consume(value)));
     Stream.of(
@@ -178,32 +181,29 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
         .forEach(layout::selectorLabel);
     userId().filter(id -> id > 0).ifPresent(id -> layout.userId(id.intValue()));
     String path = dataPath.replaceFirst("/$", "");
-    nodes.container().getVolumeMounts().stream()
-        .filter(
-            mount ->
-                mount.getName().equals("data")
-                    && mount.getSubPath() == null
-                    && path.matches(
-                        Pattern.quote(mount.getMountPath().replaceFirst("/$", "")) + "/[\\w.-]+"))
-        .findFirst()
-        .ifPresentOrElse(
-            mount -> layout.dataFolder(path.substring(path.lastIndexOf('/') + 1)),
-            () ->
-                findings.refuse(
-                    nodes.place() + ", data folder",
-                    dataPath,
-                    "one folder at the top of the volume data",
-                    "copy the records into a new cluster instead, such as with MirrorMaker 2"));
+    for (VolumeMount mount : nodes.container().getVolumeMounts()) {
+      String top = Pattern.quote(mount.getMountPath().replaceFirst("/$", ""));
+      if (mount.getName().equals("data")
+          && mount.getSubPath() == null
+          && path.matches(top + "/[\\w.-]+")) {
+        return layout.dataFolder(path.substring(path.lastIndexOf('/') + 1));
+      }
+    }
+    findings.refuse(
+        nodes.place() + ", data folder",
+        dataPath,
+        "one folder at the top of the volume data",
+        ReleaseFindings.COPY);
     return layout;
   }
 
   private Optional<Long> userId() {
-    return Optional.ofNullable(nodes.container().getSecurityContext())
-        .map(SecurityContext::getRunAsUser)
-        .or(
-            () ->
-                Optional.ofNullable(nodes.template().getSecurityContext())
-                    .map(PodSecurityContext::getRunAsUser));
+    SecurityContext ofContainer = nodes.container().getSecurityContext();
+    if (ofContainer != null && ofContainer.getRunAsUser() != null) {
+      return Optional.of(ofContainer.getRunAsUser());
+    }
+    return Optional.ofNullable(nodes.template().getSecurityContext())
+        .map(PodSecurityContext::getRunAsUser);
   }
 
   private Stream<PersistentVolumeClaim> dataTemplate() {
@@ -211,83 +211,51 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
         .filter(template -> template.getMetadata().getName().equals("data"));
   }
 
-  private Optional<StorageSpec> storage() {
-    return dataTemplate()
-        .findFirst()
-        .map(
-            template -> {
-              // Claims may have been enlarged one by one. A deployment would enlarge those below
-              // this size.
-              long size =
-                  (nodes.claims().isEmpty()
-                          ? Stream.of(template)
-                          : nodes.claims().values().stream())
-                      .mapToLong(
-                          claim ->
-                              bytes(claim.getSpec().getResources().getRequests(), "storage")
-                                  .orElseThrow()
-                                  .bytes())
-                      .min()
-                      .orElseThrow();
-              return new StorageSpec.Persistent(
-                  new DataSize(size),
-                  Optional.ofNullable(template.getSpec().getStorageClassName()));
-            });
+  private StorageSpec storage(PersistentVolumeClaim template) {
+    // Claims may have been enlarged one by one. A deployment would enlarge those below this size.
+    long size =
+        (nodes.claims().isEmpty() ? Stream.of(template) : nodes.claims().values().stream())
+            .map(claim -> claim.getSpec().getResources().getRequests())
+            .mapToLong(requests -> bytes(requests, "storage").orElseThrow().bytes())
+            .min()
+            .orElseThrow();
+    return new StorageSpec.Persistent(
+        new DataSize(size), Optional.ofNullable(template.getSpec().getStorageClassName()));
   }
 
   private ResourcesSpec withHeap(ResourcesSpec given) {
-    ResourcesSpec.Builder resources = given.toBuilder();
     Optional<DataSize> memory = given.memory();
-    heap(memory)
-        .ifPresent(
-            heap -> {
-              if (memory
-                  .filter(limit -> heap.bytes() > limit.bytes() - DataSize.mebibytes(64).bytes())
-                  .isPresent()) {
-                findings.omit(
-                    nodes.name()
-                        + ": the heap of "
-                        + heap
-                        + " doesn't fit into the memory of "
-                        + memory.get()
-                        + ", so it will be half of that");
-              } else {
-                resources.heap(heap);
-              }
-            });
-    return resources.build();
+    long heap = heapBytes(memory);
+    if (heap <= 0) {
+      return given;
+    }
+    if (memory.isPresent() && heap > memory.get().bytes() - DataSize.mebibytes(64).bytes()) {
+      findings.omit(
+          "%s: the heap of %s doesn't fit into the memory of %s, so it will be half of that"
+              .formatted(nodes.name(), new DataSize(heap), memory.get()));
+      return given;
+    }
+    return given.toBuilder().heap(new DataSize(heap)).build();
   }
 
-  private Optional<DataSize> heap(Optional<DataSize> memory) {
+  /** Returns 0 if the chart sets no heap. */
+  private long heapBytes(Optional<DataSize> memory) {
     String options =
         nodes
             .variable("KAFKA_HEAP_OPTS")
             .or(() -> nodes.variable("ZOO_HEAP_SIZE").map(size -> "-Xmx" + size + "m"))
             .orElse("");
-    return MAXIMUM
-        .matcher(options)
-        .results()
-        .reduce((first, last) -> last)
-        .map(
-            size ->
-                Long.parseLong(size.group(1))
-                    << (size.group(2).isEmpty()
-                        ? 0
-                        : 10 * ("kmg".indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1)))
-        .or(
-            () ->
-                PERCENTAGE
-                    .matcher(options)
-                    .results()
-                    .findFirst()
-                    .flatMap(
-                        share ->
-                            memory.map(
-                                limit ->
-                                    ((limit.bytes() * Integer.parseInt(share.group(1)) / 100) >> 20)
-                                        << 20)))
-        .filter(bytes -> bytes > 0)
-        .map(DataSize::new);
+    List<MatchResult> sizes = MAXIMUM.matcher(options).results().toList();
+    if (!sizes.isEmpty()) {
+      MatchResult last = sizes.get(sizes.size() - 1);
+      int unit = List.of("", "k", "m", "g").indexOf(last.group(2).toLowerCase(Locale.ROOT));
+      return Long.parseLong(last.group(1)) << (10 * unit);
+    }
+    Matcher share = PERCENTAGE.matcher(options);
+    if (memory.isEmpty() || !share.find()) {
+      return 0;
+    }
+    return ((memory.get().bytes() * Integer.parseInt(share.group(1)) / 100) >> 20) << 20;
   }
 
   private static Optional<DataSize> bytes(Map<String, Quantity> amounts, String name) {
@@ -302,19 +270,17 @@ record NodeOptions(ChartNodes nodes, ReleaseFindings findings) {
     dataTemplate()
         .forEach(
             claim -> ofUser(claim.getMetadata().getAnnotations()).forEach(pod::claimAnnotation));
-    Stream.of(template, container)
-        .forEach(
-            owner ->
-                Stream.of("runAsUser", "fsGroup")
-                    .forEach(id -> owner.get("securityContext", id).skip()));
-    Optional.ofNullable(nodes.template().getServiceAccountName())
-        .filter(account -> !account.equals(nodes.name()) && !account.equals("default"))
-        .ifPresent(
-            account ->
-                findings.omit(
-                    nodes.name()
-                        + ": new pods use a ServiceAccount of Slipway, without the permissions, annotations and pull secrets of "
-                        + account));
+    for (Field owner : List.of(template, container)) {
+      owner.get("securityContext", "runAsUser").skip();
+      owner.get("securityContext", "fsGroup").skip();
+    }
+    String account = nodes.template().getServiceAccountName();
+    if (account != null && !account.equals(nodes.name()) && !account.equals("default")) {
+      findings.omit(
+          nodes.name()
+              + ": new pods use a ServiceAccount of Slipway, without the permissions, annotations and pull secrets of "
+              + account);
+    }
     ids(pod);
     jvmOptions(pod);
     return pod.build();

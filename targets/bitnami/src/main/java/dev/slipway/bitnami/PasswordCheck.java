@@ -43,24 +43,22 @@ record PasswordCheck(
             PortForwardDialer.of(client, brokers.namespace()))) {
       Predicate<SaslUser> isAccepted =
           user -> accepts(broker.endpoint(), users.login(mechanism, user));
-      spec.users().stream()
-          .filter(isAccepted.negate())
-          .forEach(
-              user ->
-                  findings.refuse(
-                      "password of " + user.name() + " in the Secret " + spec.source(),
-                      "refused by the brokers with " + mechanism.kafkaName(),
-                      "the one that clients use, since new pods start with it",
-                      "restore the password in the Secret"));
+      for (SaslUser user : spec.users()) {
+        if (!isAccepted.test(user)) {
+          findings.refuse(
+              "password of " + user.name() + " in the Secret " + spec.source(),
+              "refused by the brokers with " + mechanism.kafkaName(),
+              "the one that clients use, since new pods start with it",
+              "restore the password in the Secret");
+        }
+      }
+      if (mechanism != SaslMechanism.PLAIN || spec.interBrokerUser().isEmpty()) {
+        return spec;
+      }
       // Up to chart 23, the user of the brokers is accepted at all listeners.
-      return spec.interBrokerUser()
-          .filter(
-              user ->
-                  mechanism == SaslMechanism.PLAIN
-                      && spec.users().stream().noneMatch(other -> other.name().equals(user.name())))
-          .filter(isAccepted)
-          .map(user -> spec.toBuilder().user(user).build())
-          .orElse(spec);
+      SaslUser user = spec.interBrokerUser().get();
+      boolean isListed = spec.users().stream().anyMatch(other -> other.name().equals(user.name()));
+      return !isListed && isAccepted.test(user) ? spec.toBuilder().user(user).build() : spec;
     }
   }
 

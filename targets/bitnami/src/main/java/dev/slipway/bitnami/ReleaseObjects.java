@@ -83,22 +83,20 @@ record ReleaseObjects(List<HasMetadata> changeable, List<HasMetadata> others) {
   /** Returns the name of the chart's Service for clients, if Slipway's would lack nothing of it. */
   Optional<String> clientService(
       ChartNodes nodes, String name, Predicate<ServicePort> isKept, ReleaseFindings findings) {
-    Optional<Service> service =
-        services().stream()
-            .filter(one -> one.getMetadata().getName().equals(name) && nodes.isSelectedBy(one))
-            .findFirst();
-    Optional<Service> plain =
-        service.filter(
-            one ->
-                "ClusterIP".equals(one.getSpec().getType())
-                    && !"None".equals(one.getSpec().getClusterIP())
-                    && one.getSpec().getPorts().stream().allMatch(isKept));
-    if (service.isPresent() && plain.isEmpty()) {
+    for (Service service : services()) {
+      if (!service.getMetadata().getName().equals(name) || !nodes.isSelectedBy(service)) {
+        continue;
+      }
+      if ("ClusterIP".equals(service.getSpec().getType())
+          && !"None".equals(service.getSpec().getClusterIP())
+          && service.getSpec().getPorts().stream().allMatch(isKept)) {
+        return Optional.of(name);
+      }
       findings.omit(
           "the Service "
               + name
               + " keeps working but stays yours, since it has another type or further ports; Slipway adds one of its own");
     }
-    return plain.map(one -> name);
+    return Optional.empty();
   }
 }

@@ -59,24 +59,22 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFin
       Map<String, BrokerSettings> brokers, Map<String, Integer> internalReplicas) {
     BrokerSettings first = brokers.values().iterator().next();
     Map<String, String> settings = select("setting", first.configured());
-    brokers.forEach(
-        (pod, other) -> {
-          Set<String> differing = new TreeSet<>(first.configured().keySet());
-          differing.addAll(other.configured().keySet());
-          differing.removeIf(
-              key ->
-                  DERIVED.matcher(key).matches()
-                      || Objects.equals(first.configured().get(key), other.configured().get(key)));
-          differing.forEach(
-              key ->
-                  findings.refuse(
-                      "setting " + key,
-                      "differs between the brokers",
-                      "one value for all",
-                      key.equals("broker.rack")
-                          ? "upgrade the release without racks, and add zonesAsRacks() after finish()"
-                          : "set it alike, and restart the pods"));
-        });
+    for (BrokerSettings other : brokers.values()) {
+      Set<String> keys = new TreeSet<>(first.configured().keySet());
+      keys.addAll(other.configured().keySet());
+      for (String key : keys) {
+        if (!DERIVED.matcher(key).matches()
+            && !Objects.equals(first.configured().get(key), other.configured().get(key))) {
+          findings.refuse(
+              "setting " + key,
+              "differs between the brokers",
+              "one value for all",
+              key.equals("broker.rack")
+                  ? "upgrade the release without racks, and add zonesAsRacks() after finish()"
+                  : "set it alike, and restart the pods");
+        }
+      }
+    }
     OTHER_DEFAULTS.stream()
         .filter(key -> catalog.knows(key) && !first.value(key).isEmpty())
         .forEach(key -> settings.putIfAbsent(key, first.value(key)));
@@ -123,16 +121,9 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFin
           "that of the brokers",
           "set it for both, and upgrade the release");
     }
-    settings
-        .entrySet()
-        .removeIf(
-            setting ->
-                setting
-                    .getValue()
-                    .equals(
-                        ofBrokers.getOrDefault(
-                            setting.getKey(),
-                            OF_NEW_TOPICS.contains(setting.getKey()) ? "1" : "")));
+    for (String key : List.copyOf(settings.keySet())) {
+      settings.remove(key, ofBrokers.getOrDefault(key, OF_NEW_TOPICS.contains(key) ? "1" : ""));
+    }
     return settings;
   }
 
@@ -146,11 +137,7 @@ record SettingsTranslator(SettingsCatalog catalog, boolean usesKraft, ReleaseFin
             return;
           }
           if (key.equals("metadata.log.dir")) {
-            findings.refuse(
-                at,
-                value,
-                "none, since nodes have one folder",
-                "copy the records into a new cluster instead, such as with MirrorMaker 2");
+            findings.refuse(at, value, "none, since nodes have one folder", ReleaseFindings.COPY);
           } else if (key.equals("zookeeper.metadata.migration.enable")
               && Boolean.parseBoolean(value)) {
             findings.refuse(
