@@ -86,7 +86,7 @@ class LayoutPlansTest {
             "APPS://store-1.store-headless.shop.svc.cluster.local:9092",
             "EXTERNAL://broker-101.example.com:30001");
     assertThat(manifests.objects().toString())
-        .contains("inter.broker.listener.name=BROKER", "listener.name.apps.")
+        .contains("BROKER:SSL", "listener.name.apps.")
         .doesNotContain("CLIENT:", "INTERNAL:", "name.client.", "name.internal.");
     assertThat(plan.broker(101).logDir()).isEqualTo("/var/lib/kafka/data/data");
     assertThat(plan.servers().get(0).config().value("server.9"))
