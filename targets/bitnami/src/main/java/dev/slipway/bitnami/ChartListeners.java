@@ -37,11 +37,9 @@ record ChartListeners(
     return new ChartListeners(ports, protocols, client(nodes, ports), internal);
   }
 
-  /** Finds a renamed listener for clients by its port, whose name is the same in every release. */
+  /** Finds the listener for clients by its port, whose name is the same in every release. */
   private static String client(ChartNodes nodes, Map<String, Integer> ports) {
-    if (ports.containsKey(CLIENT)) {
-      return CLIENT;
-    }
+
     for (Map.Entry<String, Integer> listener : ports.entrySet()) {
       if (nodes.portName(listener.getValue()).orElse("").matches("(kafka-)?client")) {
         return listener.getKey();
@@ -120,11 +118,11 @@ record ChartListeners(
           "one at the chart's port for clients, and another between brokers",
           "upgrade the release with both listeners, and only then with the second as inter.broker.listener.name");
     } else if (external().stream()
-        .anyMatch(name -> name.equals(INTERNAL) || !name.matches("[A-Z0-9_]+"))) {
+        .anyMatch(name -> Set.of(CLIENT, INTERNAL).contains(name) || !name.matches("[A-Z0-9_]+"))) {
       findings.refuse(
           brokers.place() + ", further listeners",
           external(),
-          "names of letters, digits and underscores, other than INTERNAL",
+          "names of letters, digits and underscores, other than CLIENT and INTERNAL",
           "add a listener with such a name, move the clients to it, and remove the former one");
     }
     String ofControllers = brokers.setting("controller.listener.names");

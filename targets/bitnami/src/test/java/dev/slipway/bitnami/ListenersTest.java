@@ -101,6 +101,17 @@ class ListenersTest {
   }
 
   @Test
+  void findsListenerForClientsIfAnotherHasItsDefaultName() {
+    settings.put("listeners", "APPS://:9092,CLIENT://:9094");
+    settings.put("inter.broker.listener.name", "CLIENT");
+    settings.put("listener.security.protocol.map", "APPS:SASL_PLAINTEXT,CLIENT:PLAINTEXT");
+
+    assertThat(read("first,second")).isPresent();
+    assertThat(layout.build())
+        .isEqualTo(LayoutSpec.builder().clientListener("APPS").internalListener("CLIENT").build());
+  }
+
+  @Test
   void refusesOneListenerForClientsAndBrokers() {
     settings.put("listeners", "PLAINTEXT://:9092");
     settings.put("inter.broker.listener.name", "PLAINTEXT");
