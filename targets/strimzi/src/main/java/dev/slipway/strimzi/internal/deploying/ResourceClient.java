@@ -162,7 +162,7 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
 
   /** Pauses or resumes the reconciliation of a cluster, without changing its other fields. */
   void setPaused(Resource kafka, boolean isPaused) {
-    ObjectNode patch = Json.object();
+    ObjectNode patch = Json.object().node();
     String value = isPaused ? "true" : null;
     patch
         .withObject("/metadata/annotations")
@@ -192,7 +192,7 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
   /** Removes the finalizer of the topic operator, and returns the resource. */
   Resource removeFinalizer(Resource topic) {
     List<JsonNode> finalizers = topic.json().at("/metadata/finalizers").valueStream().toList();
-    ObjectNode patch = Json.object();
+    ObjectNode patch = Json.object().node();
     patch
         .withObject("/metadata")
         .putArray("finalizers")

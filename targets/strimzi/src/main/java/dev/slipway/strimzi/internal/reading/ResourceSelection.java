@@ -1,13 +1,13 @@
 package dev.slipway.strimzi.internal.reading;
 
 import static dev.slipway.strimzi.internal.resource.Json.object;
-import static dev.slipway.strimzi.internal.resource.Json.when;
 
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.kubernetes.internal.template.Field;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.util.ArrayList;
@@ -196,58 +196,20 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
     boolean hasCertificates =
         users.stream()
             .anyMatch(user -> !user.get("spec", "authentication", "type").is("scram-sha-512"));
-    List<Object> listeners = new ArrayList<>();
-    listeners.add(
-        object(
-            "name",
-            "client",
-            "port",
-            9092,
-            "type",
-            "internal",
-            "tls",
-            !users.isEmpty(),
-            "authentication",
-            when(!users.isEmpty(), object("type", hasPasswords ? "scram-sha-512" : "tls"))));
+    Json client = listener("client", 9092, !users.isEmpty());
+    if (!users.isEmpty()) {
+      client.put("authentication", object("type", hasPasswords ? "scram-sha-512" : "tls"));
+    }
+    List<Json> listeners = new ArrayList<>(List.of(client));
     if (hasPasswords && hasCertificates) {
       listeners.add(
-          object(
-              "name",
-              "certificates",
-              "port",
-              9094,
-              "type",
-              "internal",
-              "tls",
-              true,
-              "authentication",
-              object("type", "tls")));
+          listener("certificates", 9094, true).put("authentication", object("type", "tls")));
     }
     boolean authorizes =
         users.stream().anyMatch(user -> user.get("spec", "authorization").exists());
-    String api =
-        Kind.KAFKA.apiVersion(
-            parts.get(0).get("apiVersion").is(Kind.KAFKA.apiVersion(ApiVersion.V1))
-                ? ApiVersion.V1
-                : ApiVersion.V1BETA2);
-    Field kafka =
-        Field.root(
-            object(
-                "apiVersion",
-                api,
-                "kind",
-                Kind.KAFKA.word(),
-                "metadata",
-                object("name", name),
-                "spec",
-                object(
-                    "kafka",
-                    object(
-                        "listeners",
-                        listeners,
-                        "authorization",
-                        when(authorizes, object("type", "simple"))))),
-            node -> parts.get(0).line());
+    Json spec =
+        object("listeners", listeners).putIf(authorizes, "authorization", object("type", "simple"));
+    Field kafka = resource(Kind.KAFKA, object("name", name), object("kafka", spec), parts.get(0));
     kafka
         .get("kind")
         .omit("there is no such resource, so a cluster with Kafka's default settings is assumed");
@@ -258,25 +220,27 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
         parts.stream()
             .flatMap(part -> part.get("spec", "replicas").number(1).stream())
             .reduce(ASSUMED_BROKERS, Math::max);
-    return List.of(
-        kafka,
-        Field.root(
-            object(
-                "apiVersion",
-                api,
-                "kind",
-                Kind.POOL.word(),
-                "metadata",
-                object("name", "all", "labels", Map.of(Resource.CLUSTER, name)),
-                "spec",
-                object(
-                    "replicas",
-                    brokers,
-                    "roles",
-                    List.of("controller", "broker"),
-                    "storage",
-                    object("type", "ephemeral"))),
-            node -> parts.get(0).line()));
+    Json metadata = object("name", "all").put("labels", Map.of(Resource.CLUSTER, name));
+    Json pool =
+        object("replicas", brokers)
+            .put("roles", List.of("controller", "broker"))
+            .put("storage", object("type", "ephemeral"));
+    return List.of(kafka, resource(Kind.POOL, metadata, pool, parts.get(0)));
+  }
+
+  private static Json listener(String name, int port, boolean hasTls) {
+    return object("name", name).put("port", port).put("type", "internal").put("tls", hasTls);
+  }
+
+  /** Returns a resource with the API version and the line of another one. */
+  private static Field resource(Kind kind, Json metadata, Json spec, Field other) {
+    boolean isV1 = other.get("apiVersion").is(kind.apiVersion(ApiVersion.V1));
+    Json resource =
+        object("apiVersion", kind.apiVersion(isV1 ? ApiVersion.V1 : ApiVersion.V1BETA2))
+            .put("kind", kind.word())
+            .put("metadata", metadata)
+            .put("spec", spec);
+    return Field.root(resource.node(), node -> other.line());
   }
 
   static boolean is(Field resource, Kind kind) {

@@ -80,12 +80,10 @@ public final class YamlFiles {
         resources.addAll(YamlDocuments.parse(file.getKey().toString(), text, file.getValue()));
       }
       found.unlisted.removeAll(found.files.keySet());
-      found.unlisted.forEach(
-          file ->
-              resources.add(
-                  Field.root(
-                      Json.object("apiVersion", ResourceSelection.UNLISTED, "kind", "File"),
-                      node -> file.toString())));
+      for (Path file : found.unlisted) {
+        Json unlisted = Json.object("apiVersion", ResourceSelection.UNLISTED).put("kind", "File");
+        resources.add(Field.root(unlisted.node(), node -> file.toString()));
+      }
       return resources;
     } catch (IOException | UncheckedIOException e) {
       throw new UncheckedIOException(

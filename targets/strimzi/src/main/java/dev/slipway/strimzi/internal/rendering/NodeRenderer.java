@@ -1,9 +1,7 @@
 package dev.slipway.strimzi.internal.rendering;
 
 import static dev.slipway.strimzi.internal.resource.Json.object;
-import static dev.slipway.strimzi.internal.resource.Json.when;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.model.NodeRequirement;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.PlacementSpec;
@@ -17,14 +15,16 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.VariableExpansion;
+import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Names;
-import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Renders what a node pool and {@code spec.zookeeper} have in common. */
 public record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
@@ -53,155 +53,115 @@ public record NodeRenderer(ClusterPlan plan, WorkloadPlan workload) {
     return quorum + ", brokers from " + plan.brokers().get(0).id();
   }
 
-  ObjectNode render() {
+  Json render() {
     NodeSpec nodes = workload.asked();
     ResourcesSpec resources = nodes.resources();
-    Optional<String> heap =
-        resources
-            .heap()
-            .map(
-                size ->
-                    size.bytes() % (1 << 20) == 0
-                        ? (size.bytes() >> 20) + "m"
-                        : Long.toString(size.bytes()));
-    return object(
-        "replicas", workload.replicas(),
-        "storage", storage(),
-        "resources",
-            object(
-                "requests",
-                object(
-                    "memory",
-                    resources.memoryRequest().or(resources::memory),
-                    "cpu",
-                    resources.cpu()),
-                "limits",
-                object("memory", resources.memory(), "cpu", resources.cpuLimit())),
-        "jvmOptions", object("-Xms", heap, "-Xmx", heap),
-        "template",
-            object(
-                "pod",
-                pod(nodes),
-                workload.role() == NodeRole.ZOOKEEPER ? "zookeeperContainer" : "kafkaContainer",
-                container(nodes.pod()),
-                "persistentVolumeClaim",
-                when(
-                    nodes.storage() instanceof StorageSpec.Persistent,
-                    object("metadata", object("annotations", claimAnnotations())))));
+    Json requests =
+        object("memory", resources.memoryRequest().or(resources::memory))
+            .put("cpu", resources.cpu());
+    Json limits = object("memory", resources.memory()).put("cpu", resources.cpuLimit());
+    Optional<String> heap = resources.heap().map(size -> jvmSize(size.bytes()));
+    String container =
+        workload.role() == NodeRole.ZOOKEEPER ? "zookeeperContainer" : "kafkaContainer";
+    Json claim = object("metadata", object("annotations", claimAnnotations()));
+    Json template =
+        object("pod", pod(nodes))
+            .put(container, container(nodes.pod()))
+            .putIf(
+                nodes.storage() instanceof StorageSpec.Persistent, "persistentVolumeClaim", claim);
+    return object("replicas", workload.replicas())
+        .put("storage", storage())
+        .put("resources", object("requests", requests).put("limits", limits))
+        .put("jvmOptions", object("-Xms", heap).put("-Xmx", heap))
+        .put("template", template);
+  }
+
+  private static String jvmSize(long bytes) {
+    return bytes % (1 << 20) == 0 ? (bytes >> 20) + "m" : Long.toString(bytes);
   }
 
   /** Renders what a later deployment has to know about kept volumes. */
-  private ObjectNode claimAnnotations() {
+  private Json claimAnnotations() {
     boolean isBroker = workload.role() == NodeRole.BROKER;
-    ObjectNode annotations =
-        object(
-            TOPOLOGY,
-            topology(plan),
-            Labels.CLUSTER_ID,
-            plan.clusterId(),
-            BROKERS,
-            when(isBroker, Integer.toString(workload.replicas())),
-            SECURED,
-            when(isBroker, Boolean.toString(plan.spec().security().isPresent())));
+    Json annotations =
+        object(TOPOLOGY, topology(plan))
+            .put(Labels.CLUSTER_ID, plan.clusterId())
+            .putIf(isBroker, BROKERS, Integer.toString(workload.replicas()))
+            .putIf(isBroker, SECURED, Boolean.toString(plan.spec().security().isPresent()));
     workload.asked().pod().claimAnnotations().forEach(annotations::put);
     return annotations;
   }
 
-  private static ObjectNode container(PodSpec pod) {
-    Stream<ObjectNode> texts =
-        pod.environment().entrySet().stream()
-            .map(
-                variable ->
-                    object(
-                        "name",
-                        variable.getKey(),
-                        "value",
-                        VariableExpansion.escape(variable.getValue())));
-    Stream<EnvVar> references = pod.variables().stream().map(PodTemplates::variable);
-    return object(
-        "env",
-        Stream.concat(texts, references).toList(),
-        "volumeMounts",
-        IntStream.range(0, pod.mounts().size())
-            .mapToObj(
-                i ->
-                    object(
-                        "name",
-                        MOUNT + i,
-                        "mountPath",
-                        pod.mounts().get(i).path(),
-                        "readOnly",
-                        true))
-            .toList());
+  private static Json container(PodSpec pod) {
+    List<Object> variables = new ArrayList<>();
+    for (Map.Entry<String, String> variable : pod.environment().entrySet()) {
+      String value = VariableExpansion.escape(variable.getValue());
+      variables.add(object("name", variable.getKey()).put("value", value));
+    }
+    pod.variables().forEach(variable -> variables.add(PodTemplates.variable(variable)));
+    List<Json> mounts = new ArrayList<>();
+    for (int i = 0; i < pod.mounts().size(); i++) {
+      String path = pod.mounts().get(i).path();
+      mounts.add(object("name", MOUNT + i).put("mountPath", path).put("readOnly", true));
+    }
+    return object("env", variables).put("volumeMounts", mounts);
   }
 
-  private ObjectNode securityContext(NodeSpec nodes) {
-    Optional<Object> user = when(nodes.layout().userId().isPresent(), workload.uid());
-    Optional<Object> group =
-        nodes.pod().groupId().stream().boxed().map(Object.class::cast).findAny().or(() -> user);
-    return object("runAsUser", user, "runAsGroup", group, "fsGroup", group);
+  private static Json securityContext(NodeSpec nodes) {
+    OptionalInt user = nodes.layout().userId();
+    OptionalInt group = nodes.pod().groupId().isPresent() ? nodes.pod().groupId() : user;
+    return object("runAsUser", user).put("runAsGroup", group).put("fsGroup", group);
   }
 
   /** Renders the storage. That of a pool is a list, since only a list can get further volumes. */
-  private ObjectNode storage() {
+  private Json storage() {
     if (!(workload.asked().storage() instanceof StorageSpec.Persistent volume)) {
       return object("type", "ephemeral");
     }
-    ObjectNode claim =
-        object(
-            "type",
-            "persistent-claim",
-            "size",
-            volume.size(),
-            "class",
-            volume.storageClass(),
-            "deleteClaim",
-            false);
+    Json claim =
+        object("type", "persistent-claim")
+            .put("size", volume.size())
+            .put("class", volume.storageClass())
+            .put("deleteClaim", false);
     return workload.role() == NodeRole.ZOOKEEPER
         ? claim
-        : object("type", "jbod", "volumes", List.of(claim.put("id", 0)));
+        : object("type", "jbod").put("volumes", List.of(claim.put("id", 0)));
   }
 
-  private ObjectNode pod(NodeSpec nodes) {
+  private Json pod(NodeSpec nodes) {
     Map<String, String> annotations = new TreeMap<>(plan.spec().annotations());
     annotations.putAll(nodes.pod().annotations());
     PlacementSpec placement = nodes.placement();
     PodTemplates template =
         new PodTemplates(placement, Names.of(plan.spec()).selector(workload.role()));
-    return object(
-        "metadata",
-        object("labels", nodes.pod().labels(), "annotations", annotations),
-        "imagePullSecrets",
-        pullSecrets(nodes),
-        "securityContext",
-        securityContext(nodes),
-        "priorityClassName",
-        nodes.pod().priorityClass(),
-        "terminationGracePeriodSeconds",
-        nodes.pod().gracePeriod().map(time -> (int) Math.min(Integer.MAX_VALUE, time.toSeconds())),
-        "volumes",
+    Optional<Long> gracePeriod =
+        nodes.pod().gracePeriod().map(time -> Math.min(Integer.MAX_VALUE, time.toSeconds()));
+    List<Volume> volumes =
         IntStream.range(0, nodes.pod().mounts().size())
             .mapToObj(i -> PodTemplates.volume(MOUNT + i, nodes.pod().mounts().get(i)))
-            .toList(),
-        "affinity",
-        template.affinity(conditions(placement), List.of()),
-        "tolerations",
-        template.tolerations(),
-        "topologySpreadConstraints",
-        template.spread(true));
+            .toList();
+    return object(
+            "metadata", object("labels", nodes.pod().labels()).put("annotations", annotations))
+        .put("imagePullSecrets", pullSecrets(nodes))
+        .put("securityContext", securityContext(nodes))
+        .put("priorityClassName", nodes.pod().priorityClass())
+        .put("terminationGracePeriodSeconds", gracePeriod)
+        .put("volumes", volumes)
+        .put("affinity", template.affinity(conditions(placement), List.of()))
+        .put("tolerations", template.tolerations())
+        .put("topologySpreadConstraints", template.spread(true));
   }
 
-  static List<ObjectNode> pullSecrets(NodeSpec nodes) {
+  static List<Json> pullSecrets(NodeSpec nodes) {
     return nodes.pod().imagePullSecrets().stream().map(name -> object("name", name)).toList();
   }
 
   /** Returns the conditions for nodes, with the node selector, for which Strimzi has no field. */
   private static List<NodeRequirement> conditions(PlacementSpec placement) {
-    return Stream.concat(
-            new TreeMap<>(placement.nodeSelector())
-                .entrySet().stream()
-                    .map(label -> NodeRequirement.in(label.getKey(), label.getValue())),
-            placement.nodeAffinity().stream())
-        .toList();
+    List<NodeRequirement> conditions = new ArrayList<>();
+    new TreeMap<>(placement.nodeSelector())
+        .forEach((key, value) -> conditions.add(NodeRequirement.in(key, value)));
+    conditions.addAll(placement.nodeAffinity());
+    return conditions;
   }
 }

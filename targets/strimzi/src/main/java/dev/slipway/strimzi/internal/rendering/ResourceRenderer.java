@@ -1,10 +1,9 @@
 package dev.slipway.strimzi.internal.rendering;
 
 import static dev.slipway.strimzi.internal.resource.Json.object;
-import static dev.slipway.strimzi.internal.resource.Json.when;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -17,6 +16,7 @@ import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.kubernetes.spi.VariableExpansion;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
+import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
@@ -73,11 +73,9 @@ public final class ResourceRenderer {
           resource(
               Kind.CONFIG_MAP, names.metricsRules(), "data", MetricsRules.of(plan, providers)));
     }
-    users.ifPresent(
-        renderer ->
-            renderer
-                .users()
-                .forEach((name, user) -> all.add(resource(Kind.USER, name, "spec", user))));
+    if (users.isPresent()) {
+      users.get().users().forEach((name, user) -> all.add(resource(Kind.USER, name, "spec", user)));
+    }
     plan.workloads().stream()
         .filter(workload -> workload.role() != NodeRole.ZOOKEEPER)
         .map(this::pool)
@@ -94,45 +92,32 @@ public final class ResourceRenderer {
     if (kind != Kind.KAFKA) {
       labels.put(Resource.CLUSTER, names.cluster());
     }
-    return new Resource(
-        kind,
-        object(
-            "apiVersion",
-            kind.apiVersion(api),
-            "kind",
-            kind.word(),
-            "metadata",
-            object(
-                "name",
-                name,
-                "namespace",
-                names.namespace(),
-                "labels",
-                labels,
-                "annotations",
-                spec.annotations()),
-            field,
-            content));
+    Json metadata =
+        object("name", name)
+            .put("namespace", names.namespace())
+            .put("labels", labels)
+            .put("annotations", spec.annotations());
+    Json resource =
+        object("apiVersion", kind.apiVersion(api))
+            .put("kind", kind.word())
+            .put("metadata", metadata)
+            .put(field, content);
+    return new Resource(kind, resource.node());
   }
 
   private boolean hasMetrics() {
     return spec.monitoring().filter(MonitoringSpec::nodes).isPresent();
   }
 
-  private Optional<Object> metrics(String key) {
-    return when(
-        hasMetrics(),
-        object(
-            "type",
-            "jmxPrometheusExporter",
-            "valueFrom",
-            object("configMapKeyRef", object("name", names.metricsRules(), "key", key))));
+  private Json metrics(String key) {
+    Json rules = object("configMapKeyRef", object("name", names.metricsRules()).put("key", key));
+    return object("type", "jmxPrometheusExporter").put("valueFrom", rules);
   }
 
   private Resource pool(WorkloadPlan workload) {
-    ObjectNode pool =
+    Json pool =
         object("roles", workload.roles().stream().map(NodeRole::word).toList())
-            .setAll(new NodeRenderer(plan, workload).render());
+            .putAll(new NodeRenderer(plan, workload).render());
     int first = workload.nodes().get(0).id();
     int last = first + workload.replicas() - 1;
     return resource(Kind.POOL, names.pool(workload.role()), "spec", pool)
@@ -142,50 +127,29 @@ public final class ResourceRenderer {
   private Resource kafka() {
     Map<String, String> settings = plan.brokers().get(0).config().values();
     settings.remove("process.roles");
-    ObjectNode pod =
-        object("pod", object("imagePullSecrets", NodeRenderer.pullSecrets(spec.kafka())));
+    Json pod = object("pod", object("imagePullSecrets", NodeRenderer.pullSecrets(spec.kafka())));
+    List<Json> listeners =
+        plan.listeners().stream()
+            .map(listener -> new ListenerRenderer(plan, listener).render())
+            .toList();
+    Json brokers =
+        object()
+            .putIf(StrimziPlanner.namesVersion(spec), "version", spec.kafka().version())
+            .put("image", spec.kafka().image())
+            .put("listeners", listeners)
+            .put("authorization", users.map(UserRenderer::authorization))
+            .put("config", settings)
+            .put("rack", object("topologyKey", spec.kafka().rackLabel()))
+            .put("livenessProbe", livenessProbe())
+            .putIf(hasMetrics(), "metricsConfig", metrics(MetricsRules.KAFKA));
+    Optional<ConsumerLagSpec> lag = spec.monitoring().flatMap(MonitoringSpec::consumerLag);
+    Json content =
+        object("kafka", brokers)
+            .put("zookeeper", plan.workload(NodeRole.ZOOKEEPER).map(this::zookeeper))
+            .put("entityOperator", entityOperator(pod))
+            .put("kafkaExporter", lag.map(exporter -> lagExporter(exporter, pod)));
     Resource kafka =
-        resource(
-                Kind.KAFKA,
-                names.cluster(),
-                "spec",
-                object(
-                    "kafka",
-                        object(
-                            "version",
-                            when(StrimziPlanner.namesVersion(spec), spec.kafka().version()),
-                            "image",
-                            spec.kafka().image(),
-                            "listeners",
-                            plan.listeners().stream()
-                                .map(listener -> new ListenerRenderer(plan, listener).render())
-                                .toList(),
-                            "authorization",
-                            users.map(UserRenderer::authorization),
-                            "config",
-                            settings,
-                            "rack",
-                            object("topologyKey", spec.kafka().rackLabel()),
-                            "livenessProbe",
-                            livenessProbe(),
-                            "metricsConfig",
-                            metrics(MetricsRules.KAFKA)),
-                    "zookeeper", plan.workload(NodeRole.ZOOKEEPER).map(this::zookeeper),
-                    "entityOperator", entityOperator(pod),
-                    "kafkaExporter",
-                        spec.monitoring()
-                            .flatMap(MonitoringSpec::consumerLag)
-                            .map(
-                                lag ->
-                                    object(
-                                        "image",
-                                        lag.image(),
-                                        "groupRegex",
-                                        lag.groups().map(VariableExpansion::escape).orElse(".*"),
-                                        "topicRegex",
-                                        lag.topics().map(VariableExpansion::escape).orElse(".*"),
-                                        "template",
-                                        pod))))
+        resource(Kind.KAFKA, names.cluster(), "spec", content)
             .annotated(NodeRenderer.TOPOLOGY, NodeRenderer.topology(plan));
     if (api == ApiVersion.V1) {
       return kafka;
@@ -195,19 +159,20 @@ public final class ResourceRenderer {
         .annotated("strimzi.io/kraft", plan.servers().isEmpty() ? "enabled" : "disabled");
   }
 
-  private ObjectNode zookeeper(WorkloadPlan servers) {
+  private Json zookeeper(WorkloadPlan servers) {
     return new NodeRenderer(plan, servers)
         .render()
-        .setAll(
-            object(
-                "image",
-                ((ZooKeeperSpec) servers.asked()).image(),
-                "config",
-                servers.asked().settings(),
-                "livenessProbe",
-                livenessProbe(),
-                "metricsConfig",
-                metrics(MetricsRules.ZOOKEEPER)));
+        .put("image", ((ZooKeeperSpec) servers.asked()).image())
+        .put("config", servers.asked().settings())
+        .put("livenessProbe", livenessProbe())
+        .putIf(hasMetrics(), "metricsConfig", metrics(MetricsRules.ZOOKEEPER));
+  }
+
+  private static Json lagExporter(ConsumerLagSpec lag, Json pod) {
+    return object("image", lag.image())
+        .put("groupRegex", lag.groups().map(VariableExpansion::escape).orElse(".*"))
+        .put("topicRegex", lag.topics().map(VariableExpansion::escape).orElse(".*"))
+        .put("template", pod);
   }
 
   /**
@@ -216,36 +181,28 @@ public final class ResourceRenderer {
    * operator deletes a topic whenever a resource with its name is deleted, also one of another
    * cluster in the namespace.
    */
-  private ObjectNode entityOperator(ObjectNode pod) {
-    ObjectNode operator =
-        object(
-            "resources",
-            object("requests", object("cpu", OPERATOR_CPU)),
-            "livenessProbe",
-            livenessProbe());
-    List<ObjectNode> ofTopics = new ArrayList<>(List.of(queue(TOPIC_QUEUE)));
+  private Json entityOperator(Json pod) {
+    Json operator =
+        object("resources", object("requests", object("cpu", OPERATOR_CPU)))
+            .put("livenessProbe", livenessProbe());
+    List<Json> ofTopics = new ArrayList<>(List.of(queue(TOPIC_QUEUE)));
     if (TestNamespaces.isOfTest(spec)) {
-      ofTopics.add(object("name", USE_FINALIZERS, "value", "false"));
+      ofTopics.add(object("name", USE_FINALIZERS).put("value", "false"));
     }
-    return object(
-        "topicOperator",
-        operator,
-        "userOperator",
-        when(users.isPresent(), operator),
-        "template",
-        object(
-                "topicOperatorContainer",
-                object("env", ofTopics),
-                "userOperatorContainer",
-                when(users.isPresent(), object("env", List.of(queue(USER_QUEUE)))))
-            .setAll(pod));
+    Json operators = object("topicOperator", operator);
+    Json template = object("topicOperatorContainer", object("env", ofTopics));
+    if (users.isPresent()) {
+      operators.put("userOperator", operator);
+      template.put("userOperatorContainer", object("env", List.of(queue(USER_QUEUE))));
+    }
+    return operators.put("template", template.putAll(pod));
   }
 
-  private static ObjectNode queue(String variable) {
-    return object("name", variable, "value", QUEUE_SIZE);
+  private static Json queue(String variable) {
+    return object("name", variable).put("value", QUEUE_SIZE);
   }
 
-  private static ObjectNode livenessProbe() {
+  private static Json livenessProbe() {
     return object("failureThreshold", LIVENESS_FAILURES);
   }
 
@@ -254,14 +211,9 @@ public final class ResourceRenderer {
         Kind.TOPIC,
         names.topic(topic.name()),
         "spec",
-        object(
-            "topicName",
-            topic.name(),
-            "partitions",
-            topic.partitions(),
-            "replicas",
-            when(topic.replicasAsked(), topic.replicas()),
-            "config",
-            topic.settings()));
+        object("topicName", topic.name())
+            .put("partitions", topic.partitions())
+            .putIf(topic.replicasAsked(), "replicas", topic.replicas())
+            .put("config", topic.settings()));
   }
 }

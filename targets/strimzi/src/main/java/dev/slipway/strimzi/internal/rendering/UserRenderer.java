@@ -1,15 +1,14 @@
 package dev.slipway.strimzi.internal.rendering;
 
 import static dev.slipway.strimzi.internal.resource.Json.object;
-import static dev.slipway.strimzi.internal.resource.Json.when;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
+import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,14 +27,10 @@ import java.util.stream.Stream;
 public record UserRenderer(SecurityPlan security, Names names) {
   private static final Map<String, String> RESOURCES =
       Map.of(
-          "TOPIC",
-          "topic",
-          "GROUP",
-          "group",
-          "CLUSTER",
-          "cluster",
-          "TRANSACTIONAL_ID",
-          "transactionalId");
+          "TOPIC", "topic",
+          "GROUP", "group",
+          "CLUSTER", "cluster",
+          "TRANSACTIONAL_ID", "transactionalId");
 
   static boolean canExpress(AclPlan acl) {
     return RESOURCES.containsKey(acl.resource()) && !acl.operation().endsWith("_TOKENS");
@@ -54,25 +49,23 @@ public record UserRenderer(SecurityPlan security, Names names) {
   }
 
   /** Renders {@code spec.kafka.authorization}. */
-  ObjectNode authorization() {
+  Json authorization() {
     List<String> superUsers = new ArrayList<>();
-    ofAdmins()
-        .forEach(
-            way ->
-                superUsers.add((way == Authentication.MUTUAL_TLS ? "CN=" : "") + names.admin(way)));
+    for (Authentication way : ofAdmins()) {
+      superUsers.add((way == Authentication.MUTUAL_TLS ? "CN=" : "") + names.admin(way));
+    }
     if (security.anonymousIsAdmin()) {
       superUsers.add(UserPlan.ANONYMOUS);
     }
-    return object("type", "simple", "superUsers", superUsers);
+    return object("type", "simple").put("superUsers", superUsers);
   }
 
   /** Renders the {@code spec} of each {@code KafkaUser}, by its name. */
-  Map<String, ObjectNode> users() {
-    Map<String, ObjectNode> users = new TreeMap<>();
-    ofAdmins()
-        .forEach(
-            way ->
-                users.put(names.admin(way), object("authentication", object("type", type(way)))));
+  Map<String, Json> users() {
+    Map<String, Json> users = new TreeMap<>();
+    for (Authentication way : ofAdmins()) {
+      users.put(names.admin(way), object("authentication", object("type", type(way))));
+    }
     Map<String, UserSpec> specified = new HashMap<>();
     security.spec().users().forEach(user -> specified.put(user.name(), user));
     for (UserPlan user : security.users()) {
@@ -83,62 +76,43 @@ public record UserRenderer(SecurityPlan security, Names names) {
     return users;
   }
 
-  private static ObjectNode user(UserPlan user, UserSpec spec) {
-    return object(
-        "authentication",
-            object(
-                "type",
-                type(user.authentications().iterator().next()),
-                "password",
-                spec.passwordSecret()
-                    .map(
-                        secret ->
-                            object(
-                                "valueFrom",
-                                object(
-                                    "secretKeyRef",
-                                    object(
-                                        "name",
-                                        secret,
-                                        "key",
-                                        spec.passwordKey().orElse("password")))))),
-        "authorization",
-            when(!user.acls().isEmpty(), object("type", "simple", "acls", rules(user.acls()))),
-        "quotas",
-            object(
-                "producerByteRate",
-                spec.producerByteRate().map(DataSize::bytes),
-                "consumerByteRate",
-                spec.consumerByteRate().map(DataSize::bytes),
-                "requestPercentage",
-                spec.requestPercentage().stream().boxed().findAny()));
+  private static Json user(UserPlan user, UserSpec spec) {
+    Json authentication = object("type", type(user.authentications().iterator().next()));
+    if (spec.passwordSecret().isPresent()) {
+      Json secret =
+          object("name", spec.passwordSecret()).put("key", spec.passwordKey().orElse("password"));
+      authentication.put("password", object("valueFrom", object("secretKeyRef", secret)));
+    }
+    Json authorization = object("type", "simple").put("acls", rules(user.acls()));
+    Json quotas =
+        object("producerByteRate", spec.producerByteRate().map(DataSize::bytes))
+            .put("consumerByteRate", spec.consumerByteRate().map(DataSize::bytes))
+            .put("requestPercentage", spec.requestPercentage());
+    return object("authentication", authentication)
+        .putIf(!user.acls().isEmpty(), "authorization", authorization)
+        .put("quotas", quotas);
   }
 
   /** Renders one rule for all operations on the same resource. */
-  private static List<ObjectNode> rules(List<AclPlan> acls) {
-    Map<ObjectNode, Set<String>> operations = new LinkedHashMap<>();
+  private static List<Json> rules(List<AclPlan> acls) {
+    Map<String, Json> rules = new LinkedHashMap<>();
+    Map<String, Set<String>> operations = new HashMap<>();
     for (AclPlan acl : acls) {
-      ObjectNode resource = object("type", Objects.requireNonNull(RESOURCES.get(acl.resource())));
+      Json resource = object("type", Objects.requireNonNull(RESOURCES.get(acl.resource())));
       if (!acl.resource().equals("CLUSTER")) {
         resource.put("name", acl.name()).put("patternType", acl.isPrefix() ? "prefix" : "literal");
       }
-      operations
-          .computeIfAbsent(
-              object(
-                  "type",
-                  when(acl.isDenied(), "deny"),
-                  "resource",
-                  resource,
-                  "host",
-                  when(!acl.host().equals("*"), acl.host())),
-              rule -> new TreeSet<>())
-          .add(operation(acl.operation()));
+      Json rule =
+          object()
+              .putIf(acl.isDenied(), "type", "deny")
+              .put("resource", resource)
+              .putIf(!acl.host().equals("*"), "host", acl.host());
+      String key = rule.toString();
+      Set<String> ofRule = operations.computeIfAbsent(key, any -> new TreeSet<>());
+      ofRule.add(operation(acl.operation()));
+      rules.put(key, rule.put("operations", ofRule));
     }
-    return operations.entrySet().stream()
-        .map(
-            rule ->
-                rule.getKey().deepCopy().<ObjectNode>setAll(object("operations", rule.getValue())))
-        .toList();
+    return List.copyOf(rules.values());
   }
 
   /** Returns Strimzi's name of an operation, such as {@code DescribeConfigs}. */

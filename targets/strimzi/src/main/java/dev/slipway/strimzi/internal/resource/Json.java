@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -21,26 +22,55 @@ public final class Json {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
+  private final ObjectNode fields = NODES.objectNode();
+
   private Json() {}
 
-  /** Returns an object of alternating keys and values, without absent or empty values. */
-  public static ObjectNode object(Object... keysAndValues) {
-    ObjectNode object = NODES.objectNode();
-    for (int i = 0; i < keysAndValues.length; i += 2) {
-      JsonNode value = node(keysAndValues[i + 1]);
-      if (!value.isMissingNode() && !(value.isContainerNode() && value.isEmpty())) {
-        object.set((String) keysAndValues[i], value);
-      }
-    }
-    return object;
+  public static Json object() {
+    return new Json();
   }
 
-  /** Returns a value that {@link #object} leaves out unless the condition holds. */
-  public static Optional<Object> when(boolean condition, Object value) {
-    return condition ? Optional.of(value) : Optional.empty();
+  public static Json object(String key, Object value) {
+    return object().put(key, value);
+  }
+
+  /**
+   * Adds a field, unless its value is absent or empty. Digests depend on the order of the fields.
+   */
+  public Json put(String key, Object value) {
+    JsonNode node = node(value);
+    if (!node.isMissingNode() && !(node.isContainerNode() && node.isEmpty())) {
+      fields.set(key, node);
+    }
+    return this;
+  }
+
+  public Json putIf(boolean condition, String key, Object value) {
+    return condition ? put(key, value) : this;
+  }
+
+  public Json putAll(Json other) {
+    fields.setAll(other.fields);
+    return this;
+  }
+
+  @Override
+  public String toString() {
+    return fields.toString();
+  }
+
+  /** Returns the object itself, not a copy. */
+  public ObjectNode node() {
+    return fields;
   }
 
   private static JsonNode node(Object value) {
+    if (value instanceof Json object) {
+      return object.fields;
+    }
+    if (value instanceof OptionalInt number) {
+      return node(number.stream().boxed().findAny());
+    }
     if (value instanceof JsonNode node) {
       return node;
     }

@@ -5,7 +5,7 @@ import static dev.slipway.strimzi.internal.deploying.ReplayedOperator.ready;
 import static dev.slipway.strimzi.internal.resource.Json.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.util.List;
@@ -16,15 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Judges the states that Strimzi 1.2.0 was seen to write. */
 class CompletionTest {
-  private static Resource resource(
-      Kind kind, int generation, int observed, ObjectNode... conditions) {
+  private static Resource resource(Kind kind, int generation, int observed, Json... conditions) {
     return new Resource(
         kind,
-        object(
-            "metadata",
-            object("name", "a", "generation", generation),
-            "status",
-            object("observedGeneration", observed, "conditions", List.of(conditions))));
+        object("metadata", object("name", "a").put("generation", generation))
+            .put(
+                "status",
+                object("observedGeneration", observed).put("conditions", List.of(conditions)))
+            .node());
   }
 
   private static Completion.State state(Resource resource) {
@@ -88,8 +87,8 @@ class CompletionTest {
   @Test
   void waitsForPoolWithOtherNumberOfNodes() {
     Resource pool = resource(Kind.POOL, 2, 2);
-    pool.json().set("spec", object("replicas", 2));
-    pool.json().withObject("/status").setAll(object("nodeIds", List.of(0, 1, 2)));
+    pool.json().set("spec", object("replicas", 2).node());
+    pool.json().withObject("/status").setAll(object("nodeIds", List.of(0, 1, 2)).node());
 
     assertThat(Completion.of(pool, Optional.of(pool)))
         .isEqualTo(Completion.waiting("KafkaNodePool a has the nodes [0, 1, 2] instead of 2"));

@@ -142,15 +142,11 @@ class ReplayApiServerTest {
     Resource misspelled =
         new Resource(
             Kind.TOPIC,
-            object(
-                "apiVersion",
-                Kind.TOPIC.apiVersion(ApiVersion.V1),
-                "kind",
-                "KafkaTopic",
-                "metadata",
-                object("name", "a"),
-                "spec",
-                object("partition", 1)));
+            object("apiVersion", Kind.TOPIC.apiVersion(ApiVersion.V1))
+                .put("kind", "KafkaTopic")
+                .put("metadata", object("name", "a"))
+                .put("spec", object("partition", 1))
+                .node());
     assertThatThrownBy(() -> client.apply(misspelled, false, true))
         .hasMessageContaining("spec.partition");
   }
@@ -287,7 +283,7 @@ class ReplayApiServerTest {
             "topics.kept",
             now -> now.annotation("strimzi.io/managed").equals(Optional.of("false")));
     assertThat(deployment).isNotDone();
-    operator.conditions(topic, object("type", "Unmanaged", "status", "True"));
+    operator.conditions(topic, object("type", "Unmanaged").put("status", "True"));
 
     deployment.join();
     assertThat(operator.resources().list(Kind.TOPIC)).isEmpty();

@@ -2,7 +2,6 @@ package dev.slipway.strimzi.internal.deploying;
 
 import static dev.slipway.strimzi.internal.resource.Json.object;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
@@ -58,7 +57,7 @@ record ReplayedOperator(ResourceClient resources) {
                 TimeUnit.SECONDS));
   }
 
-  void status(Resource resource, ObjectNode status) {
+  void status(Resource resource, Json status) {
     resources
         .objects(resource.kind())
         .withName(resource.name())
@@ -66,26 +65,27 @@ record ReplayedOperator(ResourceClient resources) {
         .patch(PatchContext.of(PatchType.JSON_MERGE), object("status", status).toString());
   }
 
-  static ObjectNode condition(String type, String status, String reason, String message) {
-    return object("type", type, "status", status, "reason", reason, "message", message);
+  static Json condition(String type, String status, String reason, String message) {
+    return object("type", type).put("status", status).put("reason", reason).put("message", message);
   }
 
-  static ObjectNode ready() {
-    return object("type", "Ready", "status", "True");
+  static Json ready() {
+    return object("type", "Ready").put("status", "True");
   }
 
   /** Writes conditions for the present generation. */
-  void conditions(Resource resource, ObjectNode... conditions) {
+  void conditions(Resource resource, Json... conditions) {
     status(
         resource,
-        object("observedGeneration", resource.generation(), "conditions", List.of(conditions)));
+        object("observedGeneration", resource.generation()).put("conditions", List.of(conditions)));
   }
 
   /** Confirms the next pause of the cluster. */
   void confirmPause() {
     status(
         await(Kind.KAFKA, names().cluster(), kafka -> kafka.annotation(Resource.PAUSE).isPresent()),
-        object("conditions", List.of(object("type", "ReconciliationPaused", "status", "True"))));
+        object(
+            "conditions", List.of(object("type", "ReconciliationPaused").put("status", "True"))));
   }
 
   /** Waits for a {@code Kafka} resource that isn't paused and has a later generation. */
@@ -101,11 +101,10 @@ record ReplayedOperator(ResourceClient resources) {
     Resource pool = get(Kind.POOL, names().pool(NodeRole.BROKER));
     status(
         pool,
-        object(
-            "observedGeneration",
-            pool.generation(),
-            "nodeIds",
-            IntStream.range(0, pool.json().at("/spec/replicas").asInt()).boxed().toList()));
+        object("observedGeneration", pool.generation())
+            .put(
+                "nodeIds",
+                IntStream.range(0, pool.json().at("/spec/replicas").asInt()).boxed().toList()));
     return pool;
   }
 
@@ -138,7 +137,7 @@ record ReplayedOperator(ResourceClient resources) {
           .create();
     }
     replacePod("Ready", "True", "", "");
-    status(kafka, object("clusterId", pool.text("/status/clusterId"), "kafkaVersion", "4.3.0"));
+    status(kafka, object("clusterId", pool.text("/status/clusterId")).put("kafkaVersion", "4.3.0"));
     conditions(kafka, ready());
   }
 
