@@ -56,7 +56,10 @@ public final class StrimziDeployment implements Deployment {
     plan.listeners().stream().filter(ListenerPlan::forwarded).forEach(access::addresses);
   }
 
-  /** {@inheritDoc} Its specification has the version of Kafka that the operator has chosen. */
+  /**
+   * {@inheritDoc} Its specification has the version of Kafka that the operator has chosen. An image
+   * that the operator chooses is the empty text.
+   */
   @Override
   public ClusterPlan plan() {
     return plan;

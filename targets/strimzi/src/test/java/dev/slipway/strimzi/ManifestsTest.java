@@ -8,10 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.Severity;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.Names;
@@ -80,9 +85,43 @@ class ManifestsTest {
         .contains(
             "orders-orders-controller-52",
             "orders-orders-broker-100.orders-kafka-brokers.platform.svc:9192",
-            "can't verify host names")
-        .doesNotContain("192.0.2.1:");
+            "can't verify host names");
     assertThat(plan.toSvg()).contains("<svg");
+  }
+
+  @Test
+  void plansNothingThatOperatorDecides() {
+    ClusterSpec spec =
+        cluster()
+            .kraft(3)
+            .kafka(3)
+            .expose(nodePortPerBroker().from(31000))
+            .monitoring(monitoring -> monitoring.consumerLag())
+            .build();
+
+    ClusterPlan plan = StrimziPlanner.plan(spec, ApiVersion.V1, Optional.empty(), Optional.empty());
+
+    assertThat(plan.clusterId()).isEmpty();
+    assertThat(plan.workloads()).extracting(WorkloadPlan::image).containsOnly("");
+    assertThat(plan.companions()).extracting(CompanionPlan::image).containsOnly("");
+    assertThat(plan.broker(0).listeners().get(2).advertised().hostWhenKnown()).isEmpty();
+    assertThat(plan.warnings()).extracting(Problem::severity).doesNotContain(Severity.ERROR);
+  }
+
+  @Test
+  void refusesSharedNodePortsWithoutKnowingAddresses() {
+    ClusterSpec spec =
+        cluster().kraft().kafka(3).expose(nodePortPerBroker().from(31000)).build().toBuilder()
+            .listener(
+                ListenerSpec.builder()
+                    .name("other")
+                    .exposure(nodePortPerBroker().from(31002))
+                    .build())
+            .build();
+
+    assertThat(assertThrows(InvalidPlanException.class, () -> yaml(spec, StrimziApi.V1)).problems())
+        .extracting(Problem::code)
+        .containsOnly(ProblemCode.PORT_COLLISION);
   }
 
   @Test
@@ -90,7 +129,7 @@ class ManifestsTest {
     ClusterSpec spec = cluster("orders").kraft(3).kafka(3).expose(nodePortPerBroker()).build();
 
     assertThat(yaml(spec, StrimziApi.V1))
-        .doesNotContain("version:", "192.0.2.1")
+        .doesNotContain("version:")
         .contains("share.coordinator.state.topic.min.isr");
     assertThat(
             StrimziPlanner.plan(spec, ApiVersion.V1, Optional.of("4.2.0"), Optional.empty())

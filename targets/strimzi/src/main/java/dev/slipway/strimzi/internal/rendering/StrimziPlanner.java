@@ -1,7 +1,6 @@
 package dev.slipway.strimzi.internal.rendering;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.facts.MachineFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ConsumerLagSpec;
@@ -39,6 +38,7 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
 import dev.slipway.exposure.ClusterIpPerBroker;
 import dev.slipway.exposure.LoadBalancerPerBroker;
@@ -53,6 +53,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * Plans a cluster as the operator runs it. The checks, defaults and listeners are those of other
@@ -63,13 +64,15 @@ public final class StrimziPlanner {
 
   private static final int IMAGE_USER = 1001;
 
-  /** Placeholders for what the operator decides. They don't appear in the plan. */
-  private static final KubernetesFacts FACTS =
-      KubernetesFacts.builder()
-          .target(TARGET)
-          .clusterId("AAAAAAAAAAAAAAAAAAAAAg")
-          .machine(MachineFacts.of("node", NodeAddressType.INTERNAL_IP, "192.0.2.1"))
-          .build();
+  /** The image of a workload for which the operator chooses one. */
+  private static final String NO_IMAGE = "";
+
+  /** No plan depends on the Kubernetes cluster, which only the operator inspects. */
+  private static final KubernetesFacts FACTS = KubernetesFacts.builder().target(TARGET).build();
+
+  /** The problems of missing facts, which the operator supplies when it starts a node. */
+  private static final Set<ProblemCode> LEFT_TO_OPERATOR =
+      Set.of(ProblemCode.CLUSTER_ID_INVALID, ProblemCode.NODE_ADDRESS_UNKNOWN);
 
   private final ClusterPlan generic;
   private final ClusterSpec spec;
@@ -95,7 +98,7 @@ public final class StrimziPlanner {
       ClusterSpec specified, ApiVersion api, Optional<String> running, Optional<String> clusterId) {
     ClusterSpec spec = withVersion(specified, api, running);
     List<Problem> errors = new ArrayList<>(Planner.problems(spec, FACTS));
-    errors.removeIf(problem -> problem.severity() != Severity.ERROR);
+    errors.removeIf(problem -> isWarning(problem) || LEFT_TO_OPERATOR.contains(problem.code()));
     Optional<ClusterPlan> generic =
         errors.isEmpty() ? Optional.of(Planner.adopt(spec, FACTS)) : Optional.empty();
     List<Problem> refused = refusals(specified, api, generic);
@@ -107,6 +110,10 @@ public final class StrimziPlanner {
       throw new InvalidPlanException(spec.name(), TARGET, errors);
     }
     return new StrimziPlanner(generic.orElseThrow(), api).build(namesVersion(specified), clusterId);
+  }
+
+  private static boolean isWarning(Problem problem) {
+    return problem.severity() != Severity.ERROR;
   }
 
   /**
@@ -122,12 +129,10 @@ public final class StrimziPlanner {
     if (namesVersion(spec)) {
       return spec;
     }
-    String version =
-        usesKraft(spec)
-            ? running.orElse(api.kafkaVersion())
-            : running
-                .filter(reported -> !KafkaSpec.isSinceFour(reported))
-                .orElse(KafkaSpec.DEFAULT_VERSION);
+    String version = running.orElse(api.kafkaVersion());
+    if (!usesKraft(spec) && KafkaSpec.isSinceFour(version)) {
+      version = KafkaSpec.DEFAULT_VERSION;
+    }
     return spec.toBuilder().kafka(spec.kafka().toBuilder().version(version).build()).build();
   }
 
@@ -141,13 +146,12 @@ public final class StrimziPlanner {
     SpecChecks checks = new SpecChecks(spec, api, refusals);
     checks.run();
     generic.ifPresent(checks::loadBalancerPorts);
-    spec.security()
-        .map(security -> new UnsupportedSecurity(Names.of(spec), security, refusals))
-        .ifPresent(
-            security -> {
-              security.run();
-              generic.flatMap(SecurityPlan::of).ifPresent(security::authentication);
-            });
+    if (spec.security().isPresent()) {
+      UnsupportedSecurity security =
+          new UnsupportedSecurity(Names.of(spec), spec.security().get(), refusals);
+      security.run();
+      generic.flatMap(SecurityPlan::of).ifPresent(security::authentication);
+    }
     return refusals.problems().stream()
         .distinct()
         .sorted(Comparator.comparing(Problem::place))
@@ -177,14 +181,14 @@ public final class StrimziPlanner {
       notes.add(
           "the operator creates the NetworkPolicies, which admit every scraper of metrics; verify() doesn't test them");
     }
-    listeners.stream()
-        .filter(StrimziPlanner::lacksHostNames)
-        .forEach(
-            listener ->
-                notes.add(
-                    "clients of listener "
-                        + listener.name()
-                        + " can't verify host names, since Strimzi's certificates have no addresses of Kubernetes nodes; host(...) of the exposure sets one"));
+    for (ListenerPlan listener : listeners) {
+      if (lacksHostNames(listener)) {
+        notes.add(
+            "clients of listener "
+                + listener.name()
+                + " can't verify host names, since Strimzi's certificates have no addresses of Kubernetes nodes; host(...) of the exposure sets one");
+      }
+    }
     return new ClusterPlan(
         spec,
         TARGET,
@@ -198,7 +202,7 @@ public final class StrimziPlanner {
         generic.monitoring().map(monitoring -> monitoring(monitoring, workloads)),
         Optional.empty(),
         notes,
-        generic.warnings());
+        generic.warnings().stream().filter(StrimziPlanner::isWarning).toList());
   }
 
   /** Checks whether a listener has TLS, and advertises addresses that its certificates lack. */
@@ -226,24 +230,19 @@ public final class StrimziPlanner {
         listener.port(),
         listener.audience(),
         listener.exposure(),
-        listener
-            .allotment()
-            .map(
-                allotment ->
-                    new Allotment(
-                        allotment.needs(),
-                        generic.brokerIds().stream()
-                            .map(
-                                id ->
-                                    share(
-                                        listener,
-                                        allotment.shares().get(generic.ordinalOfBroker(id)),
-                                        id))
-                            .toList(),
-                        allotment
-                            .bootstrap()
-                            .map(bootstrap -> bootstrap(listener, bootstrap.address())))),
+        listener.allotment().map(allotment -> allotment(listener, allotment)),
         listener.security());
+  }
+
+  private Allotment allotment(ListenerPlan listener, Allotment allotment) {
+    List<Allotment.Share> shares = new ArrayList<>();
+    for (int id : generic.brokerIds()) {
+      shares.add(share(listener, allotment.shares().get(generic.ordinalOfBroker(id)), id));
+    }
+    return new Allotment(
+        allotment.needs(),
+        shares,
+        allotment.bootstrap().map(bootstrap -> bootstrap(listener, bootstrap.address())));
   }
 
   private Allotment.Bootstrap bootstrap(ListenerPlan listener, Endpoint address) {
@@ -305,7 +304,7 @@ public final class StrimziPlanner {
         workload.ports().stream()
             .map(port -> port.name().equals(MonitoringPlan.PORT) ? metricsPort() : port)
             .toList(),
-        image.orElse("the operator's"));
+        image.orElse(NO_IMAGE));
   }
 
   private static PortPlan metricsPort() {
@@ -381,45 +380,30 @@ public final class StrimziPlanner {
     List<MetricsTarget> targets = new ArrayList<>();
     for (WorkloadPlan workload : workloads) {
       String job = workload.role().word();
-      Optional.ofNullable(proofs.get(job))
-          .ifPresent(
-              proof ->
-                  workload
-                      .nodes()
-                      .forEach(
-                          node ->
-                              targets.add(
-                                  new MetricsTarget(
-                                      job,
-                                      node.name(),
-                                      new Endpoint(node.host(), Names.METRICS_PORT),
-                                      proof))));
+      String proof = proofs.get(job);
+      if (proof != null) {
+        workload.nodes().forEach(node -> targets.add(target(job, node.name(), node.host(), proof)));
+      }
     }
-    List<CompanionPlan> exporters = new ArrayList<>();
-    monitoring
-        .companion(CompanionPlan.Role.LAG_EXPORTER)
-        .ifPresent(
-            exporter -> {
-              String name = names.lagExporter();
-              String job = exporter.role().word();
-              exporters.add(
-                  new CompanionPlan(
-                      exporter.role(),
-                      name,
-                      new ServiceAccount(name, names.namespace()),
-                      exporter.version(),
-                      spec.monitoring()
-                          .flatMap(MonitoringSpec::consumerLag)
-                          .flatMap(ConsumerLagSpec::image)
-                          .orElse("the operator's"),
-                      metricsPort()));
-              targets.add(
-                  new MetricsTarget(
-                      job,
-                      name,
-                      new Endpoint(name, Names.METRICS_PORT),
-                      Objects.requireNonNull(proofs.get(job))));
-            });
-    return new MonitoringPlan(targets, exporters, false);
+    Optional<ConsumerLagSpec> lag = spec.monitoring().flatMap(MonitoringSpec::consumerLag);
+    if (lag.isEmpty()) {
+      return new MonitoringPlan(targets, List.of(), false);
+    }
+    String name = names.lagExporter();
+    CompanionPlan exporter =
+        new CompanionPlan(
+            CompanionPlan.Role.LAG_EXPORTER,
+            name,
+            new ServiceAccount(name, names.namespace()),
+            lag.get().version(),
+            lag.get().image().orElse(NO_IMAGE),
+            metricsPort());
+    String job = exporter.role().word();
+    targets.add(target(job, name, name, Objects.requireNonNull(proofs.get(job))));
+    return new MonitoringPlan(targets, List.of(exporter), false);
+  }
+
+  private static MetricsTarget target(String job, String name, String host, String proof) {
+    return new MetricsTarget(job, name, new Endpoint(host, Names.METRICS_PORT), proof);
   }
 }
