@@ -20,17 +20,16 @@ import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Refuses changes that the operator would ignore or get stuck in, and objects of others. */
 final class ChangeChecks {
@@ -54,10 +53,9 @@ final class ChangeChecks {
    */
   void run(ResourceClient client, RequestExecutor requests) {
     otherTarget(client);
-    difference
-        .rendered()
-        .forEach(
-            resource -> difference.existing(resource).ifPresent(live -> compare(live, resource)));
+    for (Resource resource : difference.rendered()) {
+      difference.existing(resource).ifPresent(live -> compare(live, resource));
+    }
     ofOthers();
     userSecrets(client, requests);
     keptVolumes();
@@ -105,9 +103,10 @@ final class ChangeChecks {
             "that the operator reconciles it",
             "remove the annotation " + Resource.PAUSE);
       }
-      live.annotation(NodeRenderer.TOPOLOGY)
-          .filter(any -> !observed.isNew())
-          .ifPresent(topology -> topology(topology, "the cluster has"));
+      if (!observed.isNew()) {
+        live.annotation(NodeRenderer.TOPOLOGY)
+            .ifPresent(nodes -> topology(nodes, "the cluster has"));
+      }
       storage(
           "zookeeper",
           live.json().at("/spec/zookeeper/storage"),
@@ -168,20 +167,15 @@ final class ChangeChecks {
           "at least " + partitions + ", since Kafka can't remove partitions",
           "keep the number");
     }
-    live.text("/spec/replicas")
-        .ifPresent(
-            before ->
-                wanted
-                    .text("/spec/replicas")
-                    .filter(after -> !after.equals(before))
-                    .ifPresent(
-                        after ->
-                            refuse(
-                                FailureCode.UNSUPPORTED_CHANGE,
-                                "replicas of topic " + live.topicName() + ": " + after,
-                                before
-                                    + ", since Strimzi changes replicas only with Cruise Control",
-                                "keep the number, or leave it out")));
+    String before = live.text("/spec/replicas").orElse("");
+    String after = wanted.text("/spec/replicas").orElse(before);
+    if (!before.isEmpty() && !after.equals(before)) {
+      refuse(
+          FailureCode.UNSUPPORTED_CHANGE,
+          "replicas of topic " + live.topicName() + ": " + after,
+          before + ", since Strimzi changes replicas only with Cruise Control",
+          "keep the number, or leave it out");
+    }
   }
 
   /**
@@ -191,39 +185,38 @@ final class ChangeChecks {
   private void ofOthers() {
     Set<String> topics =
         difference.plan().topics().stream().map(TopicPlan::name).collect(Collectors.toSet());
-    Stream.concat(
-            observed.of(Kind.POOL).stream(),
-            observed.of(Kind.TOPIC).stream().filter(topic -> topics.contains(topic.topicName())))
-        .filter(resource -> !resource.isManagedFor(cluster))
-        .forEach(
-            resource ->
-                refuse(
-                    FailureCode.NOT_OWNED,
-                    resource + " belongs to this cluster",
-                    "only those of Slipway for nodes and for the topics of the specification",
-                    resource.kind() == Kind.TOPIC
-                        ? "leave the topic " + resource.topicName() + " out of the specification"
-                        : "choose another name for the cluster"));
+    List<Resource> conflicting = new ArrayList<>(observed.of(Kind.POOL));
+    observed.of(Kind.TOPIC).stream()
+        .filter(topic -> topics.contains(topic.topicName()))
+        .forEach(conflicting::add);
+    conflicting.removeIf(resource -> resource.isManagedFor(cluster));
+    for (Resource resource : conflicting) {
+      refuse(
+          FailureCode.NOT_OWNED,
+          resource + " belongs to this cluster",
+          "only those of Slipway for nodes and for the topics of the specification",
+          resource.kind() == Kind.TOPIC
+              ? "leave the topic " + resource.topicName() + " out of the specification"
+              : "choose another name for the cluster");
+    }
   }
 
   private void userSecrets(ResourceClient client, RequestExecutor requests) {
-    requests
-        .atOnce(
-            difference.rendered(Kind.USER).stream()
-                .filter(user -> difference.existing(user).isEmpty())
-                .<Supplier<Optional<Resource>>>map(
-                    user -> () -> client.get(Kind.SECRET, user.name()))
-                .toList())
-        .stream()
-        .flatMap(Optional::stream)
-        .filter(secret -> !secret.label("strimzi.io/kind").equals(Optional.of(Kind.USER.word())))
-        .forEach(
-            secret ->
-                refuse(
-                    FailureCode.NOT_OWNED,
-                    secret + " exists",
-                    "none, since the operator overwrites it with the credentials of the user",
-                    "rename the user or the Secret"));
+    List<Supplier<Optional<Resource>>> reads = new ArrayList<>();
+    for (Resource user : difference.rendered(Kind.USER)) {
+      if (difference.existing(user).isEmpty()) {
+        reads.add(() -> client.get(Kind.SECRET, user.name()));
+      }
+    }
+    for (Resource secret : requests.atOnce(reads).stream().flatMap(Optional::stream).toList()) {
+      if (!secret.label("strimzi.io/kind").equals(Optional.of(Kind.USER.word()))) {
+        refuse(
+            FailureCode.NOT_OWNED,
+            secret + " exists",
+            "none, since the operator overwrites it with the credentials of the user",
+            "rename the user or the Secret");
+      }
+    }
   }
 
   private void keptVolumes() {
@@ -247,10 +240,8 @@ final class ChangeChecks {
     }
     List<String> missing =
         difference.plan().workloads().stream()
-            .filter(
-                nodes ->
-                    nodes.asked().storage() instanceof StorageSpec.Persistent
-                        && observed.firstClaim(nodes).isEmpty())
+            .filter(nodes -> nodes.asked().storage() instanceof StorageSpec.Persistent)
+            .filter(nodes -> observed.firstClaim(nodes).isEmpty())
             .map(nodes -> nodes.role().word())
             .toList();
     if (!missing.isEmpty()) {
@@ -261,12 +252,9 @@ final class ChangeChecks {
           "restore the missing claims, or delete the kept ones with their data");
       return;
     }
-    difference
-        .plan()
-        .workloads()
-        .forEach(
-            workload ->
-                observed.firstClaim(workload).ifPresent(claim -> keptVolume(workload, claim)));
+    for (WorkloadPlan workload : difference.plan().workloads()) {
+      observed.firstClaim(workload).ifPresent(claim -> keptVolume(workload, claim));
+    }
     List<String> ids = observed.ofClaims(Labels.CLUSTER_ID);
     if (StrimziPlanner.usesKraft(difference.plan().spec())
         && (ids.size() > 1 || observed.clusterId().isEmpty())) {
@@ -303,13 +291,7 @@ final class ChangeChecks {
           "at least " + brokers + ", whose kept volumes have partitions",
           "deploy " + brokers + " brokers first, and then fewer");
     }
-    if ("false".equals(recorded.get(NodeRenderer.SECURED))
-        && difference
-            .plan()
-            .spec()
-            .security()
-            .filter(security -> !security.deleteOtherUsers())
-            .isPresent()) {
+    if ("false".equals(recorded.get(NodeRenderer.SECURED)) && difference.keepsOtherUsers()) {
       refuse(
           FailureCode.DATA_AT_RISK,
           "security: new for the kept volumes",
@@ -329,35 +311,30 @@ final class ChangeChecks {
    * refuse the old size.
    */
   private void expansion(WorkloadPlan workload, KubernetesClient client) {
-    observed
-        .firstClaim(workload)
-        .filter(
-            claim ->
-                workload.asked().storage() instanceof StorageSpec.Persistent volume
-                    && volume.size().bytes() > bytes(claim))
-        .filter(
-            claim ->
-                !isExpandable(
-                    Objects.requireNonNullElse(claim.getSpec().getStorageClassName(), ""), client))
-        .ifPresent(
-            claim ->
-                refuse(
-                    FailureCode.UNSUPPORTED_CHANGE,
-                    workload.role().program() + ".storage: " + workload.asked().storage(),
-                    new DataSize(bytes(claim))
-                        + ", since the class of the claim "
-                        + claim.getMetadata().getName()
-                        + " lacks allowVolumeExpansion",
-                    "keep the size, or allow the expansion"));
+    PersistentVolumeClaim claim = observed.firstClaim(workload).orElse(null);
+    if (claim != null
+        && workload.asked().storage() instanceof StorageSpec.Persistent volume
+        && volume.size().bytes() > bytes(claim)
+        && !isExpandable(claim, client)) {
+      refuse(
+          FailureCode.UNSUPPORTED_CHANGE,
+          workload.role().program() + ".storage: " + workload.asked().storage(),
+          new DataSize(bytes(claim))
+              + ", since the class of the claim "
+              + claim.getMetadata().getName()
+              + " lacks allowVolumeExpansion",
+          "keep the size, or allow the expansion");
+    }
   }
 
-  private static boolean isExpandable(String storageClass, KubernetesClient client) {
+  private static boolean isExpandable(PersistentVolumeClaim claim, KubernetesClient client) {
+    String name = claim.getSpec().getStorageClassName();
+    if (name == null || name.isEmpty()) {
+      return false;
+    }
     try {
-      return !storageClass.isEmpty()
-          && Optional.ofNullable(
-                  client.storage().v1().storageClasses().withName(storageClass).get())
-              .map(found -> found.getAllowVolumeExpansion())
-              .orElse(false);
+      StorageClass found = client.storage().v1().storageClasses().withName(name).get();
+      return found != null && Boolean.TRUE.equals(found.getAllowVolumeExpansion());
     } catch (KubernetesClientException unknown) {
       return true;
     }
@@ -369,23 +346,15 @@ final class ChangeChecks {
    */
   private void downgrade(Resource kafka) {
     String wanted = difference.plan().spec().kafka().version();
-    kafka
-        .text("/status/kafkaMetadataVersion")
-        .filter(
-            metadata ->
-                BrokerProtocol.of(wanted)
-                    .filter(
-                        version ->
-                            BrokerProtocol.of(metadata)
-                                .filter(stored -> version.compareTo(stored) < 0)
-                                .isPresent())
-                    .isPresent())
-        .ifPresent(
-            metadata ->
-                refuse(
-                    FailureCode.UNSUPPORTED_CHANGE,
-                    "kafka.version: " + wanted,
-                    "one that can read metadata of " + metadata,
-                    "keep the version, or restore a backup into a new cluster"));
+    String metadata = kafka.text("/status/kafkaMetadataVersion").orElse("");
+    Optional<BrokerProtocol> next = BrokerProtocol.of(wanted);
+    Optional<BrokerProtocol> stored = BrokerProtocol.of(metadata);
+    if (next.isPresent() && stored.isPresent() && next.get().compareTo(stored.get()) < 0) {
+      refuse(
+          FailureCode.UNSUPPORTED_CHANGE,
+          "kafka.version: " + wanted,
+          "one that can read metadata of " + metadata,
+          "keep the version, or restore a backup into a new cluster");
+    }
   }
 }

@@ -57,15 +57,8 @@ record Completion(State state, String reason) {
     if (current.isEmpty()
         || current.get().generation() < applied.generation()
         || !current.get().isObserved()) {
-      return waiting(
-          applied
-              + (current
-                      .filter(
-                          resource ->
-                              resource.annotation(Resource.PAUSE).equals(Optional.of("true")))
-                      .isPresent()
-                  ? " is paused"
-                  : " isn't reconciled yet"));
+      String pause = current.flatMap(resource -> resource.annotation(Resource.PAUSE)).orElse("");
+      return waiting(applied + (pause.equals("true") ? " is paused" : " isn't reconciled yet"));
     }
     Resource resource = current.get();
     if (resource.kind() == Kind.POOL) {
@@ -87,17 +80,16 @@ record Completion(State state, String reason) {
               + reverted.get()
               + ", since the brokers have got new partitions; deploy again");
     }
-    return Stream.concat(resource.conditions("NotReady", true), resource.conditions("Ready", false))
-        .findFirst()
-        .map(
-            error ->
-                new Completion(
-                    PERMANENT.matcher(error.toString()).find() ? State.REFUSED : State.WAITING,
-                    resource + ": " + error))
-        .orElseGet(
-            () ->
-                resource.is("Ready") || resource.is("Unmanaged")
-                    ? DONE
-                    : waiting(resource + " isn't ready"));
+    Optional<Resource.Condition> error =
+        Stream.concat(resource.conditions("NotReady", true), resource.conditions("Ready", false))
+            .findFirst();
+    if (error.isPresent()) {
+      boolean isPermanent = PERMANENT.matcher(error.get().toString()).find();
+      return new Completion(
+          isPermanent ? State.REFUSED : State.WAITING, resource + ": " + error.get());
+    }
+    return resource.is("Ready") || resource.is("Unmanaged")
+        ? DONE
+        : waiting(resource + " isn't ready");
   }
 }

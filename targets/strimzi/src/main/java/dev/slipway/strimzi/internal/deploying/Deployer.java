@@ -72,10 +72,10 @@ public final class Deployer implements AutoCloseable {
   private ResourceDifference difference() {
 
     Observed observed = Observed.read(client);
-    Optional<String> id =
-        observed
-            .clusterId()
-            .or(() -> observed.isNew() ? Optional.of(ClusterId.random()) : Optional.empty());
+    Optional<String> id = observed.clusterId();
+    if (id.isEmpty() && observed.isNew()) {
+      id = Optional.of(ClusterId.random());
+    }
     ClusterPlan plan = StrimziPlanner.plan(spec, client.api(), observed.kafkaVersion(), id);
     ResourceDifference difference =
         new ResourceDifference(
@@ -107,20 +107,13 @@ public final class Deployer implements AutoCloseable {
             difference.plan().clusterId());
     List<Risk> risks =
         new ArrayList<>(SpecRisks.of(before, difference.plan(), target.providers().json()));
-    BrokerProtocol.of(difference.plan().spec().kafka())
-        .filter(
-            next ->
-                difference
-                    .observed()
-                    .kafkaVersion()
-                    .flatMap(BrokerProtocol::of)
-                    .filter(present -> present.compareTo(next) < 0)
-                    .isPresent())
-        .ifPresent(
-            next ->
-                risks.add(
-                    new Risk(
-                        Risk.Kind.IRREVERSIBLE, "the operator finalizes the upgrade to " + next)));
+    Optional<BrokerProtocol> next = BrokerProtocol.of(difference.plan().spec().kafka());
+    Optional<BrokerProtocol> present =
+        difference.observed().kafkaVersion().flatMap(BrokerProtocol::of);
+    if (next.isPresent() && present.isPresent() && present.get().compareTo(next.get()) < 0) {
+      risks.add(
+          new Risk(Risk.Kind.IRREVERSIBLE, "the operator finalizes the upgrade to " + next.get()));
+    }
     return new Summary(
         new SpecChanges(deployed, spec, target.providers().json()).lines(), 0, risks, "");
   }
@@ -189,11 +182,9 @@ public final class Deployer implements AutoCloseable {
    */
   private List<Resource> apply(ResourceDifference difference, Kind kind) {
     Map<String, Resource> all = new LinkedHashMap<>();
-    difference
-        .rendered(kind)
-        .forEach(
-            resource ->
-                difference.existing(resource).ifPresent(live -> all.put(live.name(), live)));
+    for (Resource resource : difference.rendered(kind)) {
+      difference.existing(resource).ifPresent(live -> all.put(live.name(), live));
+    }
     forEach(difference.changed(kind), resource -> apply(forRetry(resource, difference)))
         .forEach(applied -> all.put(applied.name(), applied));
     return List.copyOf(all.values());
@@ -289,14 +280,11 @@ public final class Deployer implements AutoCloseable {
     }
     List<Resource> pools = apply(difference, Kind.POOL);
     if (observed.kafka().flatMap(kafka -> kafka.text("/status/clusterId")).isEmpty()) {
-      difference
-          .plan()
-          .clusterId()
-          .ifPresent(
-              id ->
-                  pools.stream()
-                      .filter(pool -> pool.text("/status/clusterId").isEmpty())
-                      .forEach(pool -> client.setClusterId(pool, id)));
+      for (Resource pool : pools) {
+        if (pool.text("/status/clusterId").isEmpty()) {
+          difference.plan().clusterId().ifPresent(id -> client.setClusterId(pool, id));
+        }
+      }
     }
     Resource kafka =
         difference.changed(Kind.KAFKA).isEmpty()

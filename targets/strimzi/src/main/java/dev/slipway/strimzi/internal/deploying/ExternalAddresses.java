@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -12,9 +13,12 @@ import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NodeReader;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Names;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,50 +52,47 @@ public record ExternalAddresses(KubernetesClient client, ClusterPlan plan) {
               .list()
               .getItems()
               .forEach(service -> services.put(service.getMetadata().getName(), service));
-          return plan.brokers().stream()
-              .map(
-                  broker ->
-                      address(listener, broker, services)
-                          .orElseThrow(
-                              () ->
-                                  new ApplyException(
-                                      FailureCode.ADDRESS_UNAVAILABLE,
-                                      names().context()
-                                          + "broker "
-                                          + broker.id()
-                                          + " has no address at listener "
-                                          + listener.name()
-                                          + " (expected: "
-                                          + broker.listener(listener.kafkaName()).advertised()
-                                          + ")\n  fix: see diagnose(), and deploy again")))
-              .toList();
+          List<Endpoint> addresses = new ArrayList<>();
+          for (BrokerPlan broker : plan.brokers()) {
+            addresses.add(
+                address(listener, broker, services).orElseThrow(() -> missing(listener, broker)));
+          }
+          return addresses;
         });
+  }
+
+  private ApplyException missing(ListenerPlan listener, BrokerPlan broker) {
+    return new ApplyException(
+        FailureCode.ADDRESS_UNAVAILABLE,
+        names().context()
+            + "broker "
+            + broker.id()
+            + " has no address at listener "
+            + listener.name()
+            + " (expected: "
+            + broker.listener(listener.kafkaName()).advertised()
+            + ")\n  fix: see diagnose(), and deploy again");
   }
 
   private Optional<Endpoint> address(
       ListenerPlan listener, BrokerPlan broker, Map<String, Service> services) {
     Advertised advertised = broker.listener(listener.kafkaName()).advertised();
-    return advertised
-        .whenKnown()
-        .or(
-            () ->
-                Optional.ofNullable(
-                        services.get(
-                            names().service(listener.name(), listener.port(), broker.id())))
-                    .flatMap(
-                        service ->
-                            advertised instanceof Advertised.OfLoadBalancer
-                                ? FactsReader.loadBalancerAddresses(service).stream()
-                                    .findFirst()
-                                    .map(host -> new Endpoint(host, listener.port()))
-                                : advertised
-                                    .hostWhenKnown()
-                                    .or(() -> nodeAddress(listener, broker))
-                                    .flatMap(
-                                        host ->
-                                            FactsReader.nodePorts(service).stream()
-                                                .findFirst()
-                                                .map(port -> new Endpoint(host, port)))));
+    Service service = services.get(names().service(listener.name(), listener.port(), broker.id()));
+    if (advertised.whenKnown().isPresent() || service == null) {
+      return advertised.whenKnown();
+    }
+    if (advertised instanceof Advertised.OfLoadBalancer) {
+      return FactsReader.loadBalancerAddresses(service).stream()
+          .findFirst()
+          .map(host -> new Endpoint(host, listener.port()));
+    }
+    Optional<String> host = advertised.hostWhenKnown().or(() -> nodeAddress(listener, broker));
+    if (host.isEmpty()) {
+      return Optional.empty();
+    }
+    return FactsReader.nodePorts(service).stream()
+        .findFirst()
+        .map(port -> new Endpoint(host.get(), port));
   }
 
   /**
@@ -99,27 +100,20 @@ public record ExternalAddresses(KubernetesClient client, ClusterPlan plan) {
    * one in the pod's status.
    */
   private Optional<String> nodeAddress(ListenerPlan listener, BrokerPlan broker) {
-    return Optional.ofNullable(
-            client.pods().inNamespace(names().namespace()).withName(broker.name()).get())
-        .filter(pod -> pod.getSpec().getNodeName() != null)
-        .flatMap(
-            pod -> {
-              try {
-                return NodeReader.of(
-                        Stream.ofNullable(
-                                client.nodes().withName(pod.getSpec().getNodeName()).get())
-                            .toList())
-                    .stream()
-                    .findAny()
-                    .flatMap(
-                        node ->
-                            node.addressPreferring(
-                                StrimziPlanner.nodeAddressType(listener).orElseThrow()));
-              } catch (KubernetesClientException e) {
-                FactsReader.requireForbidden(e);
-                return Optional.ofNullable(pod.getStatus().getHostIP());
-              }
-            });
+    Pod pod = client.pods().inNamespace(names().namespace()).withName(broker.name()).get();
+    if (pod == null || pod.getSpec().getNodeName() == null) {
+      return Optional.empty();
+    }
+    NodeAddressType preferred = StrimziPlanner.nodeAddressType(listener).orElseThrow();
+    try {
+      Node node = client.nodes().withName(pod.getSpec().getNodeName()).get();
+      return NodeReader.of(Stream.ofNullable(node).toList()).stream()
+          .findAny()
+          .flatMap(facts -> facts.addressPreferring(preferred));
+    } catch (KubernetesClientException e) {
+      FactsReader.requireForbidden(e);
+      return Optional.ofNullable(pod.getStatus().getHostIP());
+    }
   }
 
   /**

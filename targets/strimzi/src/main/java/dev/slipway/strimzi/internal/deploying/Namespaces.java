@@ -7,12 +7,14 @@ import dev.slipway.strimzi.internal.resource.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Creates and deletes the namespace of a cluster, unless the specification calls it an existing
@@ -47,24 +49,16 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
 
   /** Waits until the namespace is gone, if it is being deleted. */
   void awaitDeletion(ProgressTracker tracker) {
-    if (!spec.namespaces().existing()) {
-      get()
-          .filter(HasMetadata::isMarkedForDeletion)
-          .ifPresent(
-              namespace -> {
-                tracker.report("namespace", "waiting until the deleted one is gone");
-                ResourceClient.request(
-                    "wait for the deletion of Namespace " + spec.namespaces().kafka(),
-                    () ->
-                        Optional.ofNullable(
-                            client
-                                .resource(namespace)
-                                .waitUntilCondition(
-                                    now -> now == null || !now.isMarkedForDeletion(),
-                                    tracker.left().toMillis() + 1,
-                                    TimeUnit.MILLISECONDS)));
-              });
+    Namespace namespace = spec.namespaces().existing() ? null : get().orElse(null);
+    if (namespace == null || !namespace.isMarkedForDeletion()) {
+      return;
     }
+    tracker.report("namespace", "waiting until the deleted one is gone");
+    Predicate<Namespace> isGone = now -> now == null || !now.isMarkedForDeletion();
+    long limit = tracker.left().toMillis() + 1;
+    ResourceClient.request(
+        "wait for the deletion of Namespace " + spec.namespaces().kafka(),
+        () -> client.resource(namespace).waitUntilCondition(isGone, limit, TimeUnit.MILLISECONDS));
   }
 
   /** Creates the namespace if it is missing, and returns whether it was. */
@@ -90,33 +84,18 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
    * clusters.
    */
   void deleteIfUnused(ResourceClient resources) {
-    if (spec.namespaces().existing()) {
+    String name = spec.namespaces().kafka();
+    Namespace namespace = spec.namespaces().existing() ? null : get().orElse(null);
+    if (namespace == null
+        || !spec.name().equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR))
+        || !resources.list(Kind.KAFKA).isEmpty()
+        || !resources.claims(Map.of()).stream().allMatch(HasMetadata::isMarkedForDeletion)) {
       return;
     }
-    get()
-        .filter(
-            namespace ->
-                spec.name().equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR)))
-        .filter(
-            namespace ->
-                resources.list(Kind.KAFKA).isEmpty()
-                    && resources.claims(Map.of()).stream()
-                        .allMatch(HasMetadata::isMarkedForDeletion))
-        .filter(
-            namespace ->
-                ResourceClient.request(
-                    "list pods",
-                    () ->
-                        client
-                            .pods()
-                            .inNamespace(spec.namespaces().kafka())
-                            .list()
-                            .getItems()
-                            .isEmpty()))
-        .ifPresent(
-            namespace ->
-                ResourceClient.request(
-                    "delete Namespace " + spec.namespaces().kafka(),
-                    () -> client.resource(namespace).delete()));
+    PodList pods =
+        ResourceClient.request("list pods", () -> client.pods().inNamespace(name).list());
+    if (pods.getItems().isEmpty()) {
+      ResourceClient.request("delete Namespace " + name, () -> client.resource(namespace).delete());
+    }
   }
 }

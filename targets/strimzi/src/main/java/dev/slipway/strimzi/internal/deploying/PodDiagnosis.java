@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,15 +32,17 @@ record PodDiagnosis(KubernetesClient client, String namespace) {
   List<NodeFailure> ofAll(ClusterPlan plan, Map<String, Pod> pods) {
     Set<String> names = new LinkedHashSet<>(PodNames.nodes(plan));
     names.addAll(new TreeSet<>(pods.keySet()));
-    return names.stream()
-        .flatMap(
-            name ->
-                pods.containsKey(name)
-                    ? Stream.of(pods.get(name)).filter(pod -> !PodHealth.isReady(pod)).map(this::of)
-                    : Stream.of(
-                        new NodeFailure(
-                            name, "its pod does not exist", "that of the operator", List.of())))
-        .toList();
+    List<NodeFailure> failures = new ArrayList<>();
+    for (String name : names) {
+      Pod pod = pods.get(name);
+      if (pod == null) {
+        failures.add(
+            new NodeFailure(name, "its pod does not exist", "that of the operator", List.of()));
+      } else if (!PodHealth.isReady(pod)) {
+        failures.add(of(pod));
+      }
+    }
+    return failures;
   }
 
   NodeFailure of(Pod pod) {
@@ -61,39 +64,31 @@ record PodDiagnosis(KubernetesClient client, String namespace) {
     return PodHealth.of(pod).filter(PodHealth::permanent).isPresent()
         || (PodHealth.ended(pod).isPresent()
             && LogErrorDiagnosis.in(log(pod)).filter(LogErrorDiagnosis::permanent).isPresent())
-        || containers(pod)
-            .anyMatch(
-                container ->
-                    restarts(container) >= RESTARTS
-                        && container.getState() != null
-                        && container.getState().getRunning() == null
-                        && !Boolean.TRUE.equals(container.getReady()));
+        || containers(pod).anyMatch(PodDiagnosis::keepsCrashing);
   }
 
   /** Checks whether no node or volume fits a pod, and nothing has begun to provide one. */
   boolean isStuck(Pod pod) {
-    Optional<String> reason = PodHealth.of(pod).map(PodHealth::reason);
-    if (reason
-        .filter(
-            text ->
-                text.startsWith("ImagePullBackOff")
-                    || text.startsWith("ErrImagePull")
-                    || text.startsWith("CreateContainerConfigError"))
-        .isPresent()) {
+    String reason = PodHealth.of(pod).map(PodHealth::reason).orElse("");
+    if (Stream.of("ImagePullBackOff", "ErrImagePull", "CreateContainerConfigError")
+        .anyMatch(reason::startsWith)) {
       return true;
     }
-    if (reason.filter(text -> text.startsWith("Unschedulable")).isEmpty()) {
+    if (!reason.startsWith("Unschedulable")) {
       return false;
     }
     Set<String> events = events(pod).stream().map(Event::getReason).collect(Collectors.toSet());
     // These are the Events of the Cluster Autoscaler and of Karpenter.
-    return reason.get().contains("unbound")
+    return reason.contains("unbound")
         ? events.contains("ProvisioningFailed")
         : !events.contains("TriggeredScaleUp") && !events.contains("Nominated");
   }
 
-  private static int restarts(ContainerStatus container) {
-    return Objects.requireNonNullElse(container.getRestartCount(), 0);
+  private static boolean keepsCrashing(ContainerStatus container) {
+    return Objects.requireNonNullElse(container.getRestartCount(), 0) >= RESTARTS
+        && container.getState() != null
+        && container.getState().getRunning() == null
+        && !Boolean.TRUE.equals(container.getReady());
   }
 
   private static Stream<ContainerStatus> containers(Pod pod) {
@@ -131,16 +126,8 @@ record PodDiagnosis(KubernetesClient client, String namespace) {
     try {
       return Stream.concat(
               Stream.of(Map.of("involvedObject.uid", pod.getMetadata().getUid())), claims)
-          .flatMap(
-              fields ->
-                  client
-                      .v1()
-                      .events()
-                      .inNamespace(namespace)
-                      .withFields(fields)
-                      .list()
-                      .getItems()
-                      .stream())
+          .map(fields -> client.v1().events().inNamespace(namespace).withFields(fields).list())
+          .flatMap(events -> events.getItems().stream())
           .toList();
     } catch (KubernetesClientException unreadable) {
       return List.of();

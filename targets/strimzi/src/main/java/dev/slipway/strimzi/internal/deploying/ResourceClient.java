@@ -11,6 +11,7 @@ import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.APIGroup;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Reads and changes the resources of one namespace. */
 public record ResourceClient(KubernetesClient client, ApiVersion api, Names names) {
@@ -42,30 +42,24 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
    * @throws ApplyException if it has none
    */
   public static ResourceClient of(KubernetesClient client, Names names) {
-    List<String> served =
-        request(
-            "discover " + ApiVersion.GROUP,
-            () ->
-                Stream.ofNullable(client.getApiGroup(ApiVersion.GROUP))
-                    .flatMap(group -> group.getVersions().stream())
-                    .map(version -> version.getVersion())
-                    .toList());
-    ApiVersion api =
-        Stream.of(ApiVersion.values())
-            .filter(known -> served.contains(known.version()))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new ApplyException(
-                        FailureCode.TARGET_UNAVAILABLE,
-                        names.context()
-                            + "the Kubernetes cluster at "
-                            + client.getMasterUrl()
-                            + " has no Strimzi operator (expected: the API "
-                            + ApiVersion.GROUP
-                            + " in version v1 or v1beta2); nothing was changed\n  fix: "
-                            + INSTALL));
-    return new ResourceClient(client, api, names);
+    APIGroup group =
+        request("discover " + ApiVersion.GROUP, () -> client.getApiGroup(ApiVersion.GROUP));
+    for (ApiVersion api : ApiVersion.values()) {
+      if (group != null
+          && group.getVersions().stream()
+              .anyMatch(served -> api.version().equals(served.getVersion()))) {
+        return new ResourceClient(client, api, names);
+      }
+    }
+    throw new ApplyException(
+        FailureCode.TARGET_UNAVAILABLE,
+        names.context()
+            + "the Kubernetes cluster at "
+            + client.getMasterUrl()
+            + " has no Strimzi operator (expected: the API "
+            + ApiVersion.GROUP
+            + " in version v1 or v1beta2); nothing was changed\n  fix: "
+            + INSTALL);
   }
 
   /** Sends a request, and translates a refusal by the API server. */

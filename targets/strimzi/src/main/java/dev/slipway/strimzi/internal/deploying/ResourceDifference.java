@@ -15,6 +15,7 @@ import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +88,11 @@ final class ResourceDifference {
         .toList();
   }
 
+  /** Checks whether the cluster is secured, and the operator may not delete unspecified users. */
+  boolean keepsOtherUsers() {
+    return plan.spec().security().filter(security -> !security.deleteOtherUsers()).isPresent();
+  }
+
   List<Integer> leavingBrokers() {
     return observed.brokerIds().stream().filter(id -> !plan.brokerIds().contains(id)).toList();
   }
@@ -98,10 +104,9 @@ final class ResourceDifference {
    */
   Resource kafka(List<Resource> pools) {
     String value =
-        existingPools()
-            .filter(text -> coversPools(pools))
-            .orElseGet(
-                () -> generations(pools) + observed.kafka().map(Resource::generation).orElse(0L));
+        coversPools(pools)
+            ? existingPools().orElseThrow()
+            : generations(pools) + observed.kafka().map(Resource::generation).orElse(0L);
     ObjectNode json = rendered(Kind.KAFKA).get(0).json().deepCopy();
     json.withObject(TEMPLATE).put(Resource.POOLS, value);
     return new Resource(Kind.KAFKA, json);
@@ -125,16 +130,11 @@ final class ResourceDifference {
 
   /** Describes the pools. A change of labels restarts pods too, but raises no generation. */
   private String generations(List<Resource> pools) {
+    String labels = hash(new TreeMap<>(plan.spec().labels()).toString()).substring(0, 8);
     return pools.stream()
         .map(pool -> pool.name() + "=" + pool.generation())
         .sorted()
-        .collect(
-            Collectors.joining(
-                ",",
-                "",
-                " labels "
-                    + hash(new TreeMap<>(plan.spec().labels()).toString()).substring(0, 8)
-                    + " after "));
+        .collect(Collectors.joining(",", "", " labels " + labels + " after "));
   }
 
   /** Checks whether both the pools and other fields of the {@code Kafka} resource change. */
@@ -216,41 +216,29 @@ final class ResourceDifference {
 
   /** Returns the steps of the deployment, in its order. */
   Changes changes(boolean createsNamespace) {
-    String namespace = "Namespace " + observed.names().namespace();
-    return new Changes(
-        Stream.of(
-                step(
-                    Step.Kind.NAMESPACES,
-                    Stream.of(new Change(Action.CREATE, namespace, "it doesn't exist"))
-                        .filter(change -> createsNamespace)),
-                new Step(
-                    Step.Kind.DRAIN,
-                    "brokers " + leavingBrokers(),
-                    leavingBrokers().stream()
-                        .map(
-                            id ->
-                                new Change(
-                                    Action.REMOVE,
-                                    "Pod " + observed.names().pod(NodeRole.BROKER, id),
-                                    "the specification has fewer brokers"))
-                        .toList()),
-                step(
-                    Step.Kind.SECURITY,
-                    Stream.concat(
-                        removals(
-                            Kind.USER, "the operator deletes its credentials, ACLs and quotas"),
-                        changes(Kind.USER))),
-                step(
-                    Step.Kind.OPERATOR,
-                    Stream.of(Kind.CONFIG_MAP, Kind.POOL, Kind.KAFKA).flatMap(this::changes)),
-                step(Step.Kind.TOPICS, changes(Kind.TOPIC)),
-                step(
-                    Step.Kind.REMOVE,
-                    Stream.concat(
-                        removals(Kind.TOPIC, "the topic stays in Kafka"),
-                        removals(Kind.CONFIG_MAP, "the nodes have no metrics"))))
-            .filter(step -> !step.changes().isEmpty())
-            .toList());
+    List<Step> steps = new ArrayList<>();
+    if (createsNamespace) {
+      String namespace = "Namespace " + observed.names().namespace();
+      Change creation = new Change(Action.CREATE, namespace, "it doesn't exist");
+      steps.add(step(Step.Kind.NAMESPACES, Stream.of(creation)));
+    }
+    List<Change> drained = new ArrayList<>();
+    for (int id : leavingBrokers()) {
+      String pod = "Pod " + observed.names().pod(NodeRole.BROKER, id);
+      drained.add(new Change(Action.REMOVE, pod, "the specification has fewer brokers"));
+    }
+    steps.add(new Step(Step.Kind.DRAIN, "brokers " + leavingBrokers(), drained));
+    Stream<Change> users =
+        removals(Kind.USER, "the operator deletes its credentials, ACLs and quotas");
+    steps.add(step(Step.Kind.SECURITY, Stream.concat(users, changes(Kind.USER))));
+    Stream<Kind> ofNodes = Stream.of(Kind.CONFIG_MAP, Kind.POOL, Kind.KAFKA);
+    steps.add(step(Step.Kind.OPERATOR, ofNodes.flatMap(this::changes)));
+    steps.add(step(Step.Kind.TOPICS, changes(Kind.TOPIC)));
+    Stream<Change> topics = removals(Kind.TOPIC, "the topic stays in Kafka");
+    Stream<Change> rules = removals(Kind.CONFIG_MAP, "the nodes have no metrics");
+    steps.add(step(Step.Kind.REMOVE, Stream.concat(topics, rules)));
+    steps.removeIf(step -> step.changes().isEmpty());
+    return new Changes(steps);
   }
 
   private Stream<Change> changes(Kind kind) {

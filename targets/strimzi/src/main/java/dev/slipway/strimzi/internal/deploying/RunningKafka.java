@@ -5,7 +5,9 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.QuotaSpec;
+import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.Access;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -24,13 +26,13 @@ import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import dev.slipway.verify.existing.ExistingCluster;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,20 +49,12 @@ record RunningKafka(
   void prepare(boolean moves) {
     Observed observed = difference.observed();
     List<Integer> leaving = difference.leavingBrokers();
+    Resource kafka = observed.kafka().orElse(null);
     boolean startsUserOperator =
-        difference
-                .plan()
-                .spec()
-                .security()
-                .filter(security -> !security.deleteOtherUsers())
-                .isPresent()
-            && observed
-                .kafka()
-                .filter(
-                    kafka ->
-                        kafka.text("/status/clusterId").isPresent()
-                            && kafka.json().at("/spec/entityOperator/userOperator").isMissingNode())
-                .isPresent();
+        difference.keepsOtherUsers()
+            && kafka != null
+            && kafka.text("/status/clusterId").isPresent()
+            && kafka.json().at("/spec/entityOperator/userOperator").isMissingNode();
     if (leaving.isEmpty() && !startsUserOperator) {
       return;
     }
@@ -115,25 +109,20 @@ record RunningKafka(
    * would delete.
    */
   private void requireNoOtherUsers(Access.Door brokers) {
+    Optional<SecuritySpec> security =
+        ExistingCluster.of(brokers.clientSettings()).read().spec().security();
+    if (security.isEmpty()) {
+      return;
+    }
     Set<String> others = new TreeSet<>();
-    ExistingCluster.of(brokers.clientSettings())
-        .read()
-        .spec()
-        .security()
-        .ifPresent(
-            security -> {
-              security.users().stream()
-                  .filter(user -> !user.authentication().equals(Optional.of(Authentication.NONE)))
-                  .forEach(user -> others.add(user.name()));
-              security
-                  .quotas()
-                  .forEach(
-                      quota ->
-                          quota
-                              .user()
-                              .filter(user -> !user.equals(QuotaSpec.DEFAULT))
-                              .ifPresent(others::add));
-            });
+    for (UserSpec user : security.get().users()) {
+      if (!user.authentication().equals(Optional.of(Authentication.NONE))) {
+        others.add(user.name());
+      }
+    }
+    for (QuotaSpec quota : security.get().quotas()) {
+      quota.user().filter(user -> !user.equals(QuotaSpec.DEFAULT)).ifPresent(others::add);
+    }
     Stream.concat(
             difference.rendered(Kind.USER).stream(), difference.observed().of(Kind.USER).stream())
         .map(Resource::name)
@@ -171,50 +160,43 @@ record RunningKafka(
    */
   void requireSpecifiedTopicSettings() {
     Observed observed = difference.observed();
-    Map<String, Resource> added =
-        difference.rendered(Kind.TOPIC).stream()
-            .filter(
-                topic ->
-                    difference
-                        .existing(topic)
-                        .filter(live -> live.annotation(Topics.RELEASED).isEmpty())
-                        .isEmpty())
-            .collect(Collectors.toMap(Resource::topicName, topic -> topic));
+    Map<String, Resource> added = new HashMap<>();
+    for (Resource topic : difference.rendered(Kind.TOPIC)) {
+      Optional<Resource> live = difference.existing(topic);
+      if (live.isEmpty() || live.get().annotation(Topics.RELEASED).isPresent()) {
+        added.put(topic.topicName(), topic);
+      }
+    }
     if (added.isEmpty() || (observed.isNew() && observed.claims().isEmpty())) {
       return;
     }
-    connect(
-        difference.plan(),
-        brokers -> {
-          List<String> lost = new ArrayList<>();
-          for (TopicSpec topic :
-              ExistingCluster.of(brokers.clientSettings()).read().spec().kafka().topics()) {
-            Optional.ofNullable(added.get(topic.name()))
-                .ifPresent(
-                    resource ->
-                        topic
-                            .settings()
-                            .forEach(
-                                (key, value) -> {
-                                  if (!resource.json().at("/spec/config").has(key)) {
-                                    lost.add(
-                                        key
-                                            + "="
-                                            + PrintableText.of(value)
-                                            + " of "
-                                            + topic.name());
-                                  }
-                                }));
-          }
-          if (!lost.isEmpty()) {
-            throw new ApplyException(
-                FailureCode.DATA_AT_RISK,
-                context()
-                    + "the operator would remove settings of existing topics: "
-                    + ShortList.of(lost, 20)
-                    + " (expected: each in the specification); no topic was changed\n  fix: specify them; a later deployment can leave them out");
-          }
-        });
+    connect(difference.plan(), brokers -> requireSettings(added, brokers));
+  }
+
+  private void requireSettings(Map<String, Resource> added, Access.Door brokers) {
+    List<String> lost = new ArrayList<>();
+    for (TopicSpec topic :
+        ExistingCluster.of(brokers.clientSettings()).read().spec().kafka().topics()) {
+      Resource resource = added.get(topic.name());
+      for (Map.Entry<String, String> setting : topic.settings().entrySet()) {
+        if (resource != null && !resource.json().at("/spec/config").has(setting.getKey())) {
+          lost.add(
+              setting.getKey()
+                  + "="
+                  + PrintableText.of(setting.getValue())
+                  + " of "
+                  + topic.name());
+        }
+      }
+    }
+    if (!lost.isEmpty()) {
+      throw new ApplyException(
+          FailureCode.DATA_AT_RISK,
+          context()
+              + "the operator would remove settings of existing topics: "
+              + ShortList.of(lost, 20)
+              + " (expected: each in the specification); no topic was changed\n  fix: specify them; a later deployment can leave them out");
+    }
   }
 
   /**

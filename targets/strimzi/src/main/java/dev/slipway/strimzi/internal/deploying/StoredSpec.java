@@ -6,6 +6,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Resource;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -25,22 +26,21 @@ public final class StoredSpec {
   }
 
   public static Optional<ClusterSpec> read(ResourceClient client, SpecJson json) {
-    return client
-        .get(Kind.SECRET, client.names().state())
-        .map(
-            secret -> {
-              try {
-                return json.read(CompressedText.decode(secret.text("/data/" + KEY).orElse("")));
-              } catch (IOException e) {
-                throw new ApplyException(
-                    FailureCode.STATE_UNREADABLE,
-                    client.names().context()
-                        + secret
-                        + " can't be read (expected: a specification in "
-                        + KEY
-                        + ")\n  fix: deploy the specification again",
-                    e);
-              }
-            });
+    Resource secret = client.get(Kind.SECRET, client.names().state()).orElse(null);
+    if (secret == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(json.read(CompressedText.decode(secret.text("/data/" + KEY).orElse(""))));
+    } catch (IOException e) {
+      throw new ApplyException(
+          FailureCode.STATE_UNREADABLE,
+          client.names().context()
+              + secret
+              + " can't be read (expected: a specification in "
+              + KEY
+              + ")\n  fix: deploy the specification again",
+          e);
+    }
   }
 }

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -43,22 +42,15 @@ public record StrimziCredentials(KubernetesClient client, ClusterPlan plan) {
     if (security instanceof ListenerSecurity.Plaintext) {
       return security;
     }
-    String name =
-        user.equals(MutualTls.ADMIN)
-            ? names()
-                .admin(
-                    security.accepts(Authentication.SCRAM_SHA_512)
-                        ? Authentication.SCRAM_SHA_512
-                        : Authentication.MUTUAL_TLS)
-            : user;
+    Authentication ofAdmin =
+        security.accepts(Authentication.SCRAM_SHA_512)
+            ? Authentication.SCRAM_SHA_512
+            : Authentication.MUTUAL_TLS;
+    String name = user.equals(MutualTls.ADMIN) ? names().admin(ofAdmin) : user;
     Credentials own = security.accepts(Authentication.NONE) ? Credentials.NONE : ofUser(name, name);
-    Map<String, String> settings =
-        new HashMap<>(
-            own.with(
-                    Map.of(
-                        Credentials.CLIENT_TRUST, isForwarded ? authority("clients") : ofBrokers()))
-                .as(name, listener)
-                .clientSettings());
+    String trusted = isForwarded ? authority("clients") : ofBrokers();
+    Credentials all = own.with(Map.of(Credentials.CLIENT_TRUST, trusted));
+    Map<String, String> settings = new HashMap<>(all.as(name, listener).clientSettings());
     if (security.encrypts() && (isForwarded || StrimziPlanner.lacksHostNames(listener))) {
       settings.put("ssl.endpoint.identification.algorithm", "");
     }
@@ -70,15 +62,12 @@ public record StrimziCredentials(KubernetesClient client, ClusterPlan plan) {
    * its name.
    */
   Credentials forForwarding(String user) {
-    return user.equals(MutualTls.ADMIN)
-        ? ofUser(names().admin(Authentication.MUTUAL_TLS), user)
-            .with(
-                Map.of(
-                    SecurityPlan.ALL_CAS,
-                    authority("clients"),
-                    Credentials.CLIENT_TRUST,
-                    ofBrokers()))
-        : ofUser(user, user);
+    if (!user.equals(MutualTls.ADMIN)) {
+      return ofUser(user, user);
+    }
+    return ofUser(names().admin(Authentication.MUTUAL_TLS), user)
+        .with(Map.of(SecurityPlan.ALL_CAS, authority("clients")))
+        .with(Map.of(Credentials.CLIENT_TRUST, ofBrokers()));
   }
 
   private Credentials ofUser(String secret, String user) {
@@ -118,25 +107,21 @@ public record StrimziCredentials(KubernetesClient client, ClusterPlan plan) {
   private Map<String, String> secret(String name) {
     Secret secret =
         ResourceClient.request(
-                "get Secret " + name,
-                () ->
-                    Optional.ofNullable(
-                        client.secrets().inNamespace(names().namespace()).withName(name).get()))
-            .orElseThrow(
-                () ->
-                    new ApplyException(
-                        FailureCode.CREDENTIALS_UNAVAILABLE,
-                        names().context()
-                            + "no Secret "
-                            + name
-                            + " (expected: one that the operator has created)\n  fix: deploy again"));
+            "get Secret " + name,
+            () -> client.secrets().inNamespace(names().namespace()).withName(name).get());
+    if (secret == null) {
+      throw new ApplyException(
+          FailureCode.CREDENTIALS_UNAVAILABLE,
+          names().context()
+              + "no Secret "
+              + name
+              + " (expected: one that the operator has created)\n  fix: deploy again");
+    }
     Map<String, String> data = new TreeMap<>();
-    secret
-        .getData()
-        .forEach(
-            (key, value) ->
-                data.put(
-                    key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
+    for (Map.Entry<String, String> entry : secret.getData().entrySet()) {
+      byte[] value = Base64.getDecoder().decode(entry.getValue());
+      data.put(entry.getKey(), new String(value, StandardCharsets.UTF_8));
+    }
     return data;
   }
 }

@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
+import dev.slipway.strimzi.internal.resource.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,17 +53,16 @@ public record Verification(TargetContext target, ClusterPlan plan, StrimziAccess
             .filter(PodHealth::isReady)
             .map(pod -> pod.getMetadata().getName())
             .collect(Collectors.toSet());
-    Completion completion =
-        Completion.of(
-            Stream.concat(
-                Stream.of(
-                    client
-                        .get(Kind.KAFKA, plan.name())
-                        .map(kafka -> Completion.of(kafka, Optional.of(kafka)))
-                        .orElseGet(() -> Completion.waiting("no Kafka resource"))),
-                PodNames.nodes(plan).stream()
-                    .filter(node -> !ready.contains(node))
-                    .map(node -> Completion.waiting("pod " + node + " isn't ready"))));
+    Optional<Resource> kafka = client.get(Kind.KAFKA, plan.name());
+    Completion ofKafka =
+        kafka.isEmpty()
+            ? Completion.waiting("no Kafka resource")
+            : Completion.of(kafka.get(), kafka);
+    Stream<Completion> ofPods =
+        PodNames.nodes(plan).stream()
+            .filter(node -> !ready.contains(node))
+            .map(node -> Completion.waiting("pod " + node + " isn't ready"));
+    Completion completion = Completion.of(Stream.concat(Stream.of(ofKafka), ofPods));
     String expected = "the Kafka resource and " + plan.nodes().size() + " pods are ready";
     return completion.state() == Completion.State.DONE
         ? ProbeResult.passed("operator", plan.name(), time.elapsed(), expected)

@@ -2,7 +2,9 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.HostSource;
+import dev.slipway.core.model.NodeAddressType;
 import dev.slipway.exposure.Exposures;
+import dev.slipway.exposure.GivenAddress;
 import dev.slipway.exposure.LoadBalancerPerBroker;
 import dev.slipway.exposure.NodePortPerBroker;
 import dev.slipway.kubernetes.internal.template.Field;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the exposure of a listener. */
@@ -39,11 +40,9 @@ record ExposureReader(Field listener, List<Integer> brokerIds) {
   /** Returns an option of every broker, in the order of the ids; empty unless all have it. */
   private List<Field> ofBrokers(String key) {
     Map<Integer, Field> options = new HashMap<>();
-    option("brokers")
-        .items()
-        .forEach(
-            broker ->
-                broker.get("broker").number(0).ifPresent(id -> options.put(id, broker.get(key))));
+    for (Field broker : option("brokers").items()) {
+      broker.get("broker").number(0).ifPresent(id -> options.put(id, broker.get(key)));
+    }
     List<Field> all =
         brokerIds.stream()
             .flatMap(id -> Stream.ofNullable(options.get(id)))
@@ -55,23 +54,18 @@ record ExposureReader(Field listener, List<Integer> brokerIds) {
   /** Returns the port of the first broker, if those of the others follow it in equal steps. */
   private Optional<Integer> firstPort(String key, int step) {
     List<Field> ports = ofBrokers(key);
-    Optional<Integer> first =
-        ports.stream()
-            .findFirst()
-            .flatMap(Field::peek)
-            .filter(text -> text.matches("\\d{1,5}"))
-            .map(Integer::valueOf)
-            .filter(
-                port ->
-                    IntStream.range(0, ports.size())
-                        .allMatch(
-                            i ->
-                                ports
-                                    .get(i)
-                                    .peek()
-                                    .equals(Optional.of(Integer.toString(port + i * step)))));
-    first.ifPresent(port -> ports.forEach(Field::skip));
-    return first;
+    String text = ports.isEmpty() ? "" : ports.get(0).peek().orElse("");
+    if (!text.matches("\\d{1,5}")) {
+      return Optional.empty();
+    }
+    int first = Integer.parseInt(text);
+    for (int i = 0; i < ports.size(); i++) {
+      if (!ports.get(i).peek().equals(Optional.of(Integer.toString(first + i * step)))) {
+        return Optional.empty();
+      }
+    }
+    ports.forEach(Field::skip);
+    return Optional.of(first);
   }
 
   private String[] hosts() {
@@ -81,11 +75,11 @@ record ExposureReader(Field listener, List<Integer> brokerIds) {
 
   private Optional<String> hostTemplate() {
     Field template = option("advertisedHostTemplate");
-    return template
-        .peek()
-        .map(text -> text.replace("{nodeId}", HostSource.Template.ID))
-        .filter(text -> text.matches("[^{]*(\\{id}[^{]*)+"))
-        .filter(text -> template.text().isPresent());
+    String text = template.peek().orElse("").replace("{nodeId}", HostSource.Template.ID);
+    if (!text.matches("[^{]*(\\{id}[^{]*)+")) {
+      return Optional.empty();
+    }
+    return template.text().map(read -> text);
   }
 
   private NodePortPerBroker nodePorts() {
@@ -97,15 +91,16 @@ record ExposureReader(Field listener, List<Integer> brokerIds) {
     if (hosts.length > 0) {
       return hosts.length == 1 ? ports.host(hosts[0]) : ports.hosts(hosts);
     }
-    return hostTemplate()
-        .map(ports::hostTemplate)
-        .or(
-            () ->
-                ListenerRenderer.ADDRESS_TYPES.entrySet().stream()
-                    .filter(type -> option("preferredNodePortAddressType").consume(type.getValue()))
-                    .findAny()
-                    .map(type -> ports.prefer(type.getKey())))
-        .orElse(ports);
+    Optional<String> template = hostTemplate();
+    if (template.isPresent()) {
+      return ports.hostTemplate(template.get());
+    }
+    for (Map.Entry<NodeAddressType, String> type : ListenerRenderer.ADDRESS_TYPES.entrySet()) {
+      if (option("preferredNodePortAddressType").consume(type.getValue())) {
+        return ports.prefer(type.getKey());
+      }
+    }
+    return ports;
   }
 
   private LoadBalancerPerBroker loadBalancers() {
@@ -139,15 +134,17 @@ record ExposureReader(Field listener, List<Integer> brokerIds) {
 
   private ExposureSpec clusterIps() {
     String[] hosts = hosts();
-    return (hosts.length > 0
-            ? Optional.of(Exposures.given(hosts))
-            : hostTemplate().map(Exposures::givenTemplate))
-        .<ExposureSpec>map(
-            given ->
-                firstPort("advertisedPort", 0)
-                    .map(given::port)
-                    .or(() -> firstPort("advertisedPort", 1).map(given::from))
-                    .orElse(given))
-        .orElseGet(Exposures::clusterIpPerBroker);
+    GivenAddress given =
+        hosts.length > 0
+            ? Exposures.given(hosts)
+            : hostTemplate().map(Exposures::givenTemplate).orElse(null);
+    if (given == null) {
+      return Exposures.clusterIpPerBroker();
+    }
+    Optional<Integer> common = firstPort("advertisedPort", 0);
+    if (common.isPresent()) {
+      return given.port(common.get());
+    }
+    return firstPort("advertisedPort", 1).map(given::from).orElse(given);
   }
 }

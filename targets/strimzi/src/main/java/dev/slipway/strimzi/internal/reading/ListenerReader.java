@@ -2,7 +2,9 @@ package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.kubernetes.internal.template.Field;
@@ -50,10 +52,8 @@ final class ListenerReader {
         inside.stream().min(Comparator.comparing(listener -> !name(listener).equals(CLIENT)));
     Optional<Field> internal =
         inside.stream()
-            .filter(
-                listener ->
-                    name(listener).equals(INTERNAL)
-                        && client.map(ListenerReader::name).equals(Optional.of(CLIENT)))
+            .filter(listener -> name(listener).equals(INTERNAL))
+            .filter(listener -> client.map(ListenerReader::name).equals(Optional.of(CLIENT)))
             .findFirst();
     kafka.clientPort(
         client.map(ListenerReader::port).orElseGet(() -> freePort(KafkaSpec.DEFAULT_CLIENT_PORT)));
@@ -72,19 +72,15 @@ final class ListenerReader {
             Set.of(CLIENT, INTERNAL, "controller").contains(name(listener))
                 ? name(listener) + "2"
                 : name(listener);
-        listener
-            .guarded(() -> new ExposureReader(listener, brokerIds).read())
-            .ifPresentOrElse(
-                exposure -> {
-                  add(name, listener);
-                  cluster.listener(
-                      ListenerSpec.builder()
-                          .name(name)
-                          .port(port(listener))
-                          .exposure(exposure)
-                          .build());
-                },
-                () -> listener.omit("no exposure has the type " + listener.get("type").required()));
+        ExposureSpec exposure =
+            listener.guarded(() -> new ExposureReader(listener, brokerIds).read()).orElse(null);
+        if (exposure == null) {
+          listener.omit("no exposure has the type " + listener.get("type").required());
+          continue;
+        }
+        add(name, listener);
+        cluster.listener(
+            ListenerSpec.builder().name(name).port(port(listener)).exposure(exposure).build());
       }
     }
   }
@@ -115,39 +111,38 @@ final class ListenerReader {
   /** Adds the encryption and authentication of the listeners. */
   void secure(SecuritySpec.Builder security) {
     ofClients.forEach(
-        (name, listener) ->
-            security.listener(
-                name,
-                options -> {
-                  options.authentication(
-                      listener.get("authentication").exists()
-                          ? UserReader.authentication(listener.get("authentication", "type"))
-                              .orElse(Authentication.SCRAM_SHA_512)
-                          : Authentication.NONE);
-                  if (!listener.get("tls").consume("true")) {
-                    options.plaintext("as under Strimzi");
-                    return;
-                  }
-                  listener
-                      .get("configuration", "bootstrap", "alternativeNames")
-                      .items()
-                      .forEach(host -> options.host(host.required()));
-                  Field certificate = listener.get("configuration", "brokerCertChainAndKey");
-                  if (certificate.get("certificate").consume("tls.crt")
-                      && certificate.get("key").consume("tls.key")) {
-                    options.certificate(certificate.get("secretName").required());
-                  }
-                }));
+        (name, listener) -> security.listener(name, options -> secure(listener, options)));
+  }
+
+  private static void secure(Field listener, ListenerSecuritySpec.Builder options) {
+    options.authentication(
+        listener.get("authentication").exists()
+            ? UserReader.authentication(listener.get("authentication", "type"))
+                .orElse(Authentication.SCRAM_SHA_512)
+            : Authentication.NONE);
+    if (!listener.get("tls").consume("true")) {
+      options.plaintext("as under Strimzi");
+      return;
+    }
+    listener
+        .get("configuration", "bootstrap", "alternativeNames")
+        .items()
+        .forEach(host -> options.host(host.required()));
+    Field certificate = listener.get("configuration", "brokerCertChainAndKey");
+    if (certificate.get("certificate").consume("tls.crt")
+        && certificate.get("key").consume("tls.key")) {
+      options.certificate(certificate.get("secretName").required());
+    }
   }
 
   /** Lists the encryption of a cluster without users, which is read as one that isn't secured. */
   void omitEncryption() {
-    ofClients.values().stream()
-        .map(listener -> listener.get("tls"))
-        .filter(tls -> tls.consume("true"))
-        .forEach(
-            tls ->
-                tls.omit(
-                    "the listener has no TLS, since the cluster has neither authentication nor authorization"));
+    for (Field listener : ofClients.values()) {
+      Field tls = listener.get("tls");
+      if (tls.consume("true")) {
+        tls.omit(
+            "the listener has no TLS, since the cluster has neither authentication nor authorization");
+      }
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.slipway.strimzi.internal.reading;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.model.OriginSpec;
@@ -19,6 +20,7 @@ import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
 import dev.slipway.verify.internal.existing.AclFormats;
 import dev.slipway.verify.internal.existing.TopicSpecs;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,16 +65,18 @@ public final class ResourceReader {
     String name = ResourceSelection.name(kafka);
     this.names =
         new Names(name, kafka.get("metadata", "namespace").as(namespace -> namespace).orElse(name));
-    Field version = kafka.get("apiVersion");
-    this.api =
-        Stream.of(ApiVersion.values())
-            .filter(known -> version.is(Kind.KAFKA.apiVersion(known)))
-            .findAny()
-            .orElseThrow(
-                () ->
-                    version.invalid(
-                        ApiVersion.GROUP
-                            + "/v1 or v1beta2, to which Strimzi's API conversion tool converts older files"));
+    this.api = api(kafka.get("apiVersion"));
+  }
+
+  private static ApiVersion api(Field version) {
+    for (ApiVersion known : ApiVersion.values()) {
+      if (version.is(Kind.KAFKA.apiVersion(known))) {
+        return known;
+      }
+    }
+    throw version.invalid(
+        ApiVersion.GROUP
+            + "/v1 or v1beta2, to which Strimzi's API conversion tool converts older files");
   }
 
   /**
@@ -220,10 +224,8 @@ public final class ResourceReader {
       int controllers = count(ofControllers);
       OptionalInt id =
           firstId(ofControllers).stream()
-              .filter(
-                  own ->
-                      own != ControllerPlan.FIRST_ID
-                          && (own >= first + count || own + controllers <= first))
+              .filter(own -> own != ControllerPlan.FIRST_ID)
+              .filter(own -> own >= first + count || own + controllers <= first)
               .findAny();
       cluster.kraft(
           kraft ->
@@ -234,12 +236,12 @@ public final class ResourceReader {
                   labels(ofControllers),
                   kraft.controllers(controllers),
                   id));
-      ofControllers.stream()
-          .filter(ofBrokers::contains)
-          .forEach(
-              pool ->
-                  pool.get("spec", "roles")
-                      .omit("these nodes count both as brokers and as dedicated controllers"));
+      for (Field pool : ofControllers) {
+        if (ofBrokers.contains(pool)) {
+          pool.get("spec", "roles")
+              .omit("these nodes count both as brokers and as dedicated controllers");
+        }
+      }
     }
     return IntStream.range(first, first + count).boxed().toList();
   }
@@ -247,23 +249,20 @@ public final class ResourceReader {
   /** Returns the labels of the pods of the first pool. */
   private Map<String, String> labels(List<Field> pools) {
     Map<String, String> labels = names.labelsOfPods(false);
-    pools.stream()
-        .limit(1)
-        .forEach(pool -> labels.put("strimzi.io/pool-name", ResourceSelection.name(pool)));
+    if (!pools.isEmpty()) {
+      labels.put("strimzi.io/pool-name", ResourceSelection.name(pools.get(0)));
+    }
     return labels;
   }
 
   private List<Field> pools(NodeRole role) {
-    List<Field> pools =
-        resources.all(Kind.POOL).stream()
-            .filter(
-                pool ->
-                    pool.get("spec", "roles").items().stream()
-                        .map(Field::required)
-                        .toList()
-                        .contains(role.word()))
-            .filter(pool -> !pool.get("spec", "replicas").consume("0"))
-            .toList();
+    List<Field> pools = new ArrayList<>();
+    for (Field pool : resources.all(Kind.POOL)) {
+      List<String> roles = pool.get("spec", "roles").items().stream().map(Field::required).toList();
+      if (roles.contains(role.word()) && !pool.get("spec", "replicas").consume("0")) {
+        pools.add(pool);
+      }
+    }
     if (pools.isEmpty()) {
       throw kafka
           .get("metadata", "name")
@@ -312,28 +311,18 @@ public final class ResourceReader {
       }
       return OptionalInt.of(assigned.get(0));
     }
-    return pools
-        .get(0)
-        .get("metadata", "annotations", ResourceRenderer.NEXT_IDS)
-        .text()
-        .map(FIRST_ID::matcher)
-        .filter(Matcher::matches)
-        .stream()
-        .mapToInt(id -> Integer.parseInt(id.group(1)))
-        .findAny();
+    Field next = pools.get(0).get("metadata", "annotations", ResourceRenderer.NEXT_IDS);
+    Matcher id = FIRST_ID.matcher(next.text().orElse(""));
+    return id.matches() ? OptionalInt.of(Integer.parseInt(id.group(1))) : OptionalInt.empty();
   }
 
   private static TopicSpec topic(String name, Field spec, Map<String, String> ofBrokers) {
+    String byDefault = ofBrokers.getOrDefault("num.partitions", "1").strip();
+    int partitions = spec.get("partitions").number(1).orElseGet(() -> Integer.parseInt(byDefault));
     TopicSpec.Builder builder =
         TopicSpec.builder()
             .name(name)
-            .partitions(
-                spec.get("partitions")
-                    .number(1)
-                    .orElseGet(
-                        () ->
-                            Integer.parseInt(
-                                ofBrokers.getOrDefault("num.partitions", "1").strip())))
+            .partitions(partitions)
             .settings(settings(spec.get("config"), key -> false));
     spec.get("replicas").number(1).ifPresent(builder::replicas);
 
@@ -359,83 +348,58 @@ public final class ResourceReader {
     boolean hasMetrics = brokers.get("metricsConfig").exists();
     for (Field metrics :
         List.of(brokers.get("metricsConfig"), kafka.get("spec", "zookeeper", "metricsConfig"))) {
-      if (metrics
-              .get("valueFrom", "configMapKeyRef", "name")
-              .peek()
-              .equals(Optional.of(names.metricsRules()))
+      Field rules = metrics.get("valueFrom", "configMapKeyRef");
+      if (rules.get("name").peek().equals(Optional.of(names.metricsRules()))
           && metrics.get("type").is("jmxPrometheusExporter")
-          && metrics
-              .get("valueFrom", "configMapKeyRef", "key")
-              .peek()
-              .filter(key -> key.matches("(kafka|zookeeper)\\.yml"))
-              .isPresent()) {
+          && rules.get("key").peek().orElse("").matches("(kafka|zookeeper)\\.yml")) {
         metrics.skip();
       } else {
         metrics.omit("the nodes export the metrics of Slipway's rules");
       }
     }
-    if (hasMetrics || exporter.exists()) {
-      cluster.monitoring(
-          monitoring -> {
-            monitoring.nodes(hasMetrics);
-            if (exporter.exists()) {
-              monitoring.consumerLag(
-                  lag -> {
-                    exporter.get("image").text().ifPresent(lag::image);
-                    exporter
-                        .get("groupRegex")
-                        .text()
-                        .filter(groups -> !groups.equals(".*"))
-                        .map(groups -> groups.replace("$$", "$"))
-                        .ifPresent(lag::groups);
-                    exporter
-                        .get("topicRegex")
-                        .text()
-                        .filter(topics -> !topics.equals(".*"))
-                        .map(topics -> topics.replace("$$", "$"))
-                        .ifPresent(lag::topics);
-                  });
-            }
-          });
+    if (exporter.exists()) {
+      ConsumerLagSpec.Builder lag = ConsumerLagSpec.builder();
+      exporter.get("image").text().ifPresent(lag::image);
+      regex(exporter.get("groupRegex")).ifPresent(lag::groups);
+      regex(exporter.get("topicRegex")).ifPresent(lag::topics);
+      cluster.monitoring(monitoring -> monitoring.nodes(hasMetrics).consumerLag(lag.build()));
+    } else if (hasMetrics) {
+      cluster.monitoring(monitoring -> monitoring.nodes(true));
     }
+  }
+
+  private static Optional<String> regex(Field field) {
+    return field.text().filter(text -> !text.equals(".*")).map(text -> text.replace("$$", "$"));
   }
 
   /** Counts as read what Slipway renders by itself. */
   private void skipOwnFields() {
     Field operators = kafka.get("spec", "entityOperator");
 
-    Stream.of(
-            brokers,
-            kafka.get("spec", "zookeeper"),
-            operators.get("topicOperator"),
-            operators.get("userOperator"))
-        .forEach(
-            owner ->
-                owner
-                    .get("livenessProbe", "failureThreshold")
-                    .consume(Integer.toString(ResourceRenderer.LIVENESS_FAILURES)));
+    String failures = Integer.toString(ResourceRenderer.LIVENESS_FAILURES);
+    brokers.get("livenessProbe", "failureThreshold").consume(failures);
+    kafka.get("spec", "zookeeper", "livenessProbe", "failureThreshold").consume(failures);
+    Set<String> variables =
+        Set.of(
+            ResourceRenderer.TOPIC_QUEUE,
+            ResourceRenderer.USER_QUEUE,
+            ResourceRenderer.USE_FINALIZERS);
     for (String operator : List.of("topicOperator", "userOperator")) {
+      operators.get(operator, "livenessProbe", "failureThreshold").consume(failures);
       operators
           .get(operator, "resources", "requests", "cpu")
           .consume(ResourceRenderer.OPERATOR_CPU);
       if (operators.get(operator).entries().isEmpty()) {
         operators.get(operator).skip();
       }
+      for (Field variable : operators.get("template", operator + "Container", "env").items()) {
+        Field value = variable.get("value");
+        if (variables.contains(variable.get("name").peek().orElse(""))
+            && (value.is(ResourceRenderer.QUEUE_SIZE) || value.is("false"))) {
+          variable.skip();
+        }
+      }
     }
-    Stream.of("topicOperatorContainer", "userOperatorContainer")
-        .flatMap(container -> operators.get("template", container, "env").items().stream())
-        .filter(
-            variable ->
-                Set.of(
-                        ResourceRenderer.TOPIC_QUEUE,
-                        ResourceRenderer.USER_QUEUE,
-                        ResourceRenderer.USE_FINALIZERS)
-                    .contains(variable.get("name").peek().orElse("")))
-        .filter(
-            variable ->
-                variable.get("value").is(ResourceRenderer.QUEUE_SIZE)
-                    || variable.get("value").is("false"))
-        .forEach(Field::skip);
     Stream.of(operators, kafka.get("spec", "kafkaExporter"))
         .forEach(owner -> owner.get("template", "pod", "imagePullSecrets").skip());
     brokers.get("template", "bootstrapService", "metadata", "annotations", Resource.POOLS).skip();

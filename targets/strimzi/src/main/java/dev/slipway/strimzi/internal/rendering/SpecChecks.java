@@ -74,14 +74,13 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
     brokers(spec.kafka());
     spec.listeners().forEach(this::listener);
     spec.monitoring().ifPresent(this::monitoring);
-    spec.networkPolicies()
-        .ifPresent(
-            policies ->
-                refusals.unlessDefault(
-                    "networkPolicies.scrapers",
-                    policies.scrapers(),
-                    List.of(),
-                    "Strimzi admits every scraper"));
+    if (spec.networkPolicies().isPresent()) {
+      refusals.unlessDefault(
+          "networkPolicies.scrapers",
+          spec.networkPolicies().get().scrapers(),
+          List.of(),
+          "Strimzi admits every scraper");
+    }
   }
 
   private void ownKeys(String place, Map<String, String> entries) {
@@ -108,15 +107,13 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
       zookeeper(servers);
     } else if (spec.quorum() instanceof KraftSpec controllers) {
       nodes(NodeRole.CONTROLLER, controllers);
-      controllers
-          .settings()
-          .forEach(
-              (key, value) ->
-                  refusals.add(
-                      "kraft.settings[" + key + "]",
-                      Secrets.masked(key, value),
-                      "no value: Strimzi has one configuration for brokers and controllers",
-                      "set it in kafka(...)"));
+      for (Map.Entry<String, String> setting : controllers.settings().entrySet()) {
+        refusals.add(
+            "kraft.settings[" + setting.getKey() + "]",
+            Secrets.masked(setting.getKey(), setting.getValue()),
+            "no value: Strimzi has one configuration for brokers and controllers",
+            "set it in kafka(...)");
+      }
     }
   }
 
@@ -192,30 +189,29 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
   }
 
   private void image(String place, Optional<String> image) {
-    image
-        .filter(name -> OTHER_IMAGE.matcher(name).matches())
-        .ifPresent(
-            name ->
-                refusals.add(
-                    place,
-                    name,
-                    "an image that is based on Strimzi's, with its scripts",
-                    "leave it out, and the operator chooses the image"));
+    String name = image.orElse("");
+    if (OTHER_IMAGE.matcher(name).matches()) {
+      refusals.add(
+          place,
+          name,
+          "an image that is based on Strimzi's, with its scripts",
+          "leave it out, and the operator chooses the image");
+    }
   }
 
   private void nodes(NodeRole role, NodeSpec nodes) {
     String place = role.program() + ".";
     ownKeys(place + "pod.labels", nodes.pod().labels());
     ownKeys(place + "pod.annotations", nodes.pod().annotations());
-    nodes.pod().environment().keySet().stream()
-        .filter(name -> OWN_VARIABLE.matcher(name).matches())
-        .forEach(
-            name ->
-                refusals.add(
-                    place + "pod.environment[" + name + "]",
-                    Secrets.MASK,
-                    "no value: Strimzi sets this variable itself",
-                    "leave it out; resources(...) sets the heap"));
+    for (String name : nodes.pod().environment().keySet()) {
+      if (OWN_VARIABLE.matcher(name).matches()) {
+        refusals.add(
+            place + "pod.environment[" + name + "]",
+            Secrets.MASK,
+            "no value: Strimzi sets this variable itself",
+            "leave it out; resources(...) sets the heap");
+      }
+    }
     pod(place + "pod.", nodes.pod());
     LayoutSpec layout = nodes.layout();
     String reason = "Strimzi chooses names, folders and ports";
@@ -245,16 +241,15 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
         false,
         "Strimzi leaves out the ids on OpenShift by itself");
     ownKeys(place + "claimAnnotations", pod.claimAnnotations());
-    pod.variables().stream()
-        .map(VariableSpec::name)
-        .filter(name -> OWN_VARIABLE.matcher(name).matches())
-        .forEach(
-            name ->
-                refusals.add(
-                    place + "variables",
-                    name,
-                    "no variable that Strimzi sets itself",
-                    Refusals.LEAVE_OUT));
+    for (VariableSpec variable : pod.variables()) {
+      if (OWN_VARIABLE.matcher(variable.name()).matches()) {
+        refusals.add(
+            place + "variables",
+            variable.name(),
+            "no variable that Strimzi sets itself",
+            Refusals.LEAVE_OUT);
+      }
+    }
     for (MountSpec mount : pod.mounts()) {
       String at = place + "mounts[" + mount.path() + "].";
       refusals.unlessDefault(
@@ -379,16 +374,14 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
         monitoring.scrapedFromOutside(),
         false,
         "Strimzi admits every scraper");
-    monitoring
-        .consumerLag()
-        .ifPresent(
-            lag -> {
-              refusals.unlessDefault(
-                  "monitoring.consumerLag.version",
-                  lag.version(),
-                  ConsumerLagSpec.DEFAULT_VERSION,
-                  "Strimzi runs the exporter of Kafka's image");
-              image("monitoring.consumerLag.image", lag.image());
-            });
+    if (monitoring.consumerLag().isPresent()) {
+      ConsumerLagSpec lag = monitoring.consumerLag().get();
+      refusals.unlessDefault(
+          "monitoring.consumerLag.version",
+          lag.version(),
+          ConsumerLagSpec.DEFAULT_VERSION,
+          "Strimzi runs the exporter of Kafka's image");
+      image("monitoring.consumerLag.image", lag.image());
+    }
   }
 }

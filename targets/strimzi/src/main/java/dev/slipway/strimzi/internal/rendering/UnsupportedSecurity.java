@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.rendering;
 
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
@@ -10,7 +11,6 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.strimzi.internal.resource.Names;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Finds the options of a secured cluster that Strimzi lacks. */
@@ -46,16 +46,16 @@ public record UnsupportedSecurity(Names names, SecuritySpec security, Refusals r
   private void listener(ListenerSecuritySpec listener) {
     String place = "security.listeners[" + listener.name() + "].";
     tokens(place, listener.authentication());
-    Map.of("issuer", listener.issuer(), "clusterIssuer", listener.clusterIssuer())
-        .forEach(
-            (option, issuer) ->
-                issuer.ifPresent(
-                    name ->
-                        refusals.add(
-                            place + option,
-                            name,
-                            "no value: Strimzi requests no certificates for listeners",
-                            "create the Certificate yourself, and name its Secret with certificate(...)")));
+    listener.issuer().ifPresent(name -> issuer(place + "issuer", name));
+    listener.clusterIssuer().ifPresent(name -> issuer(place + "clusterIssuer", name));
+  }
+
+  private void issuer(String place, String name) {
+    refusals.add(
+        place,
+        name,
+        "no value: Strimzi requests no certificates for listeners",
+        "create the Certificate yourself, and name its Secret with certificate(...)");
   }
 
   private void tokens(String place, Optional<Authentication> authentication) {
@@ -106,15 +106,13 @@ public record UnsupportedSecurity(Names names, SecuritySpec security, Refusals r
           "another name, since Slipway uses those that begin with " + names.cluster() + "-slipway-",
           "rename the user");
     }
-    user.passwordSecret()
-        .filter(user.name()::equals)
-        .ifPresent(
-            secret ->
-                refusals.add(
-                    place + "passwordSecret",
-                    secret,
-                    "another name than that of the user, since the operator overwrites this Secret",
-                    "rename the Secret"));
+    if (user.passwordSecret().equals(Optional.of(user.name()))) {
+      refusals.add(
+          place + "passwordSecret",
+          user.name(),
+          "another name than that of the user, since the operator overwrites this Secret",
+          "rename the Secret");
+    }
     for (AclPlan acl : AclPlan.of(SecuritySpec.builder().user(user).build())) {
       if (!UserRenderer.canExpress(acl)) {
         refusals.add(
@@ -124,17 +122,14 @@ public record UnsupportedSecurity(Names names, SecuritySpec security, Refusals r
             Refusals.LEAVE_OUT);
       }
     }
-    Map.of("producerByteRate", user.producerByteRate(), "consumerByteRate", user.consumerByteRate())
-        .forEach(
-            (option, rate) ->
-                rate.filter(size -> size.bytes() > Integer.MAX_VALUE)
-                    .ifPresent(
-                        size ->
-                            refusals.add(
-                                place + option,
-                                size,
-                                "less than 2Gi",
-                                "lower the quota, or leave it out")));
+    user.producerByteRate().ifPresent(rate -> byteRate(place + "producerByteRate", rate));
+    user.consumerByteRate().ifPresent(rate -> byteRate(place + "consumerByteRate", rate));
+  }
+
+  private void byteRate(String place, DataSize rate) {
+    if (rate.bytes() > Integer.MAX_VALUE) {
+      refusals.add(place, rate, "less than 2Gi", "lower the quota, or leave it out");
+    }
   }
 
   /** Checks the combination of users and listeners, whose defaults the plan has decided. */
