@@ -2,13 +2,13 @@ package dev.slipway.strimzi;
 
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -105,8 +105,8 @@ class HostNamesTest {
             .networkPolicies(policies -> policies.scraper(peer -> peer.namespace("monitoring")))
             .build();
 
-    assertThatThrownBy(() -> StrimziResources.manifests(spec, StrimziApi.V1BETA2))
-        .hasMessageContainingAll(
-            "listeners[external].exposure.gateway", "from 1.1 on", "networkPolicies.scrapers");
+    assertThat(ManifestsTest.refusals(spec, StrimziApi.V1BETA2))
+        .extracting(Problem::place)
+        .containsExactly("listeners[external].exposure.gateway", "networkPolicies.scrapers");
   }
 }

@@ -3,7 +3,6 @@ package dev.slipway.strimzi;
 import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.slipway.core.model.Authentication;
@@ -23,6 +22,7 @@ import dev.slipway.strimzi.internal.resource.Names;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +47,14 @@ class ManifestsTest {
     return Stream.of(StrimziResources.manifests(spec, api).toYaml().split("(?m)^(?=---$)", -1))
         .filter(document -> !document.contains("kind: \"ConfigMap\""))
         .collect(Collectors.joining());
+  }
+
+  /** Returns the problems of a specification, which must all be limits of Strimzi. */
+  static List<Problem> refusals(ClusterSpec spec, StrimziApi api) {
+    List<Problem> problems =
+        assertThrows(InvalidPlanException.class, () -> yaml(spec, api)).problems();
+    assertThat(problems).extracting(Problem::code).containsOnly(ProblemCode.TARGET_CANNOT);
+    return problems;
   }
 
   @Test
@@ -137,12 +145,12 @@ class ManifestsTest {
                 .kafka()
                 .version())
         .isEqualTo("4.2.0");
-    assertThatThrownBy(
-            () ->
-                yaml(
-                    cluster().kraft().kafka(kafka -> kafka.brokers(1).version("3.8.1")).build(),
-                    StrimziApi.V1))
-        .hasMessageContaining("kafka.version: 3.8.1 (expected: 4.0 or later");
+    assertThat(
+            refusals(
+                cluster().kraft().kafka(kafka -> kafka.brokers(1).version("3.8.1")).build(),
+                StrimziApi.V1))
+        .extracting(Problem::place)
+        .containsExactly("kafka.version");
   }
 
   @Test
@@ -154,8 +162,9 @@ class ManifestsTest {
             .build();
 
     assertThat(yaml(spec, StrimziApi.V1)).contains("broker.session.timeout.ms: \"4000\"");
-    assertThatThrownBy(() -> yaml(spec, StrimziApi.V1BETA2))
-        .hasMessageContaining("Strimzi ignores this setting");
+    assertThat(refusals(spec, StrimziApi.V1BETA2))
+        .extracting(Problem::place)
+        .containsExactly("kafka.settings[broker.session.timeout.ms]");
   }
 
   @Test
@@ -172,9 +181,9 @@ class ManifestsTest {
                         .user("app", user -> user.produce("orders")))
             .build();
 
-    assertThatThrownBy(() -> yaml(spec, StrimziApi.V1))
-        .hasMessageContaining(
-            "security.users[app].authentication: both MUTUAL_TLS and SCRAM_SHA_512");
+    assertThat(refusals(spec, StrimziApi.V1))
+        .extracting(Problem::place)
+        .containsExactly("security.users[app].authentication");
   }
 
   @Test
@@ -193,15 +202,16 @@ class ManifestsTest {
                         .user("app", user -> user.produce("orders")))
             .build();
 
-    assertThatThrownBy(() -> yaml(spec, StrimziApi.V1))
-        .hasMessageContaining("security.users[app].authentication")
-        .hasMessageContaining("no optional certificates");
+    assertThat(refusals(spec, StrimziApi.V1))
+        .extracting(Problem::place)
+        .containsExactly("security.users[app].authentication");
   }
 
   @Test
   void refusesNameThatIsTooLongForPods() {
-    assertThatThrownBy(() -> yaml(cluster("a".repeat(24)).kraft(1).kafka(1).build(), StrimziApi.V1))
-        .hasMessageContaining("remove 2 characters");
+    assertThat(refusals(cluster("a".repeat(24)).kraft(1).kafka(1).build(), StrimziApi.V1))
+        .extracting(Problem::fix)
+        .anyMatch(fix -> fix.contains("remove 2 characters"));
     assertThat(yaml(cluster("a".repeat(22)).kraft(1).kafka(1).build(), StrimziApi.V1))
         .contains("KafkaNodePool");
   }

@@ -13,6 +13,8 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -42,6 +44,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -113,6 +116,13 @@ class OperatorTest {
         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
       producer.send(new ProducerRecord<>(topic, "a")).get();
     }
+  }
+
+  private static void assertDataAtRisk(ThrowingCallable call, String subject) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.DATA_AT_RISK))
+        .hasMessageContaining(subject);
   }
 
   @AfterAll
@@ -245,20 +255,20 @@ class OperatorTest {
           .get();
       deployment.verify(Duration.ofMinutes(2)).orThrow();
 
-      assertThatThrownBy(() -> target.deploy(open.toBuilder().security(security -> {}).build()))
-          .hasMessageContaining("the users by-hand");
+      assertDataAtRisk(
+          () -> target.deploy(open.toBuilder().security(security -> {}).build()), "by-hand");
       admin
           .createTopics(
               List.of(new NewTopic("archive", 1, (short) 1).configs(Map.of("retention.ms", "-1"))))
           .all()
           .get();
-      assertThatThrownBy(
-              () ->
-                  target.deploy(
-                      open.toBuilder()
-                          .kafka(open.kafka().toBuilder().topic("archive").build())
-                          .build()))
-          .hasMessageContaining("retention.ms=-1 of archive");
+      assertDataAtRisk(
+          () ->
+              target.deploy(
+                  open.toBuilder()
+                      .kafka(open.kafka().toBuilder().topic("archive").build())
+                      .build()),
+          "retention.ms=-1");
     } finally {
       deployment.deleteWithVolumes();
     }

@@ -18,6 +18,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import dev.slipway.strimzi.Specs;
@@ -77,11 +78,10 @@ class ReplayApiServerTest {
   @BeforeAll
   static void installDefinitions() throws IOException {
     StrimziDefinitions.remove(SERVER.client());
-    assertThatThrownBy(() -> StrimziTarget.of(SERVER.client()).deploy(spec("none", kafka -> {})))
-        .isInstanceOfSatisfying(
-            ApplyException.class,
-            e -> assertThat(e.code()).isEqualTo(FailureCode.TARGET_UNAVAILABLE))
-        .hasMessageContaining("helm install");
+    assertFails(
+        FailureCode.TARGET_UNAVAILABLE,
+        () -> StrimziTarget.of(SERVER.client()).deploy(spec("none", kafka -> {})),
+        "helm install");
     StrimziDefinitions.install(SERVER.client(), "0.45.0");
     acceptsEveryOption(Specs.withZooKeeper(), ApiVersion.V1BETA2);
     acceptsEveryOption(Specs.withKraft(), ApiVersion.V1BETA2);
@@ -147,15 +147,18 @@ class ReplayApiServerTest {
                 .put("metadata", object("name", "a"))
                 .put("spec", object("partition", 1))
                 .node());
-    assertThatThrownBy(() -> client.apply(misspelled, false, true))
-        .hasMessageContaining("spec.partition");
+    assertFails(
+        FailureCode.API_SERVER_ERROR,
+        () -> client.apply(misspelled, false, true),
+        "spec.partition");
   }
 
   @Test
   void leavesNothingWithoutOperator() {
-    assertThatThrownBy(
-            () -> target.readyWithin(Duration.ofSeconds(1)).deploy(spec("alone", kafka -> {})))
-        .hasMessageContaining("no Strimzi operator watches the namespace alone");
+    assertFails(
+        FailureCode.TARGET_UNAVAILABLE,
+        () -> target.readyWithin(Duration.ofSeconds(1)).deploy(spec("alone", kafka -> {})),
+        "namespace alone");
 
     assertThat(Observed.read(operator("alone").resources()).resources()).isEmpty();
     assertThat(SERVER.client().namespaces().withName("alone").get().isMarkedForDeletion()).isTrue();
@@ -245,8 +248,10 @@ class ReplayApiServerTest {
     awaitProgress(deployment, "0/3 nodes match the affinity");
     assertThatThrownBy(deployment::join)
         .cause()
-        .isInstanceOf(NotReadyException.class)
-        .hasMessageContaining(operator.pod() + ": Unschedulable: 0/3 nodes");
+        .isInstanceOfSatisfying(
+            NotReadyException.class,
+            e -> assertThat(e.code()).isEqualTo(FailureCode.NODES_NOT_READY))
+        .hasMessageContainingAll(operator.pod(), "0/3 nodes");
     assertThat(target.attach("pending").diagnose().nodes())
         .singleElement()
         .asString()
@@ -271,8 +276,11 @@ class ReplayApiServerTest {
                 .toString());
     operator.conditions(topic, ready());
     deployment.join();
-    assertThatThrownBy(() -> target.diff(spec("topics", kafka -> kafka.topic("kept"))))
-        .hasMessageContaining("partitions of topic kept: 1 (expected: at least 3");
+    assertFails(
+        FailureCode.UNSUPPORTED_CHANGE,
+        () -> target.diff(spec("topics", kafka -> kafka.topic("kept"))),
+        "partitions",
+        "topic kept");
     assertThat(target.diff(spec("topics", kafka -> {})).toString())
         .contains("KafkaTopic topics.kept", "stays in Kafka");
 
@@ -294,21 +302,22 @@ class ReplayApiServerTest {
     ReplayedOperator operator = operator("kept");
     ClusterSpec spec = spec("kept", kafka -> kafka.storage(persistent("2Gi")));
     StrimziDeployment first = create(spec);
-    assertThatThrownBy(
-            () ->
-                target.diff(
-                    cluster("kept")
-                        .kraft()
-                        .kafka(kafka -> kafka.brokers(3).storage(persistent("1Gi")))
-                        .build()))
-        .hasMessageContainingAll(
-            "nodes: combined controllers [0, 1, 2]", "the operator ignores other changes");
+    assertFails(
+        FailureCode.UNSUPPORTED_CHANGE,
+        () ->
+            target.diff(
+                cluster("kept")
+                    .kraft()
+                    .kafka(kafka -> kafka.brokers(3).storage(persistent("1Gi")))
+                    .build()),
+        "[0, 1, 2]",
+        "1Gi");
     operator.status(operator.kafka(), object("kafkaMetadataVersion", "4.3-IV0"));
-    assertThatThrownBy(
-            () ->
-                target.diff(
-                    spec("kept", kafka -> kafka.version("4.2.1").storage(persistent("3Gi")))))
-        .hasMessageContainingAll("metadata of 4.3-IV0", "lacks allowVolumeExpansion");
+    assertFails(
+        FailureCode.UNSUPPORTED_CHANGE,
+        () -> target.diff(spec("kept", kafka -> kafka.version("4.2.1").storage(persistent("3Gi")))),
+        "4.3-IV0",
+        "allowVolumeExpansion");
 
     CompletableFuture<Boolean> deletion =
         begin(
@@ -329,16 +338,18 @@ class ReplayApiServerTest {
     deletion.join();
 
     assertThat(Observed.read(operator.resources()).resources()).isEmpty();
-    assertThatThrownBy(() -> target.attach("kept")).hasMessageContaining("not in namespace kept");
-    assertThatThrownBy(() -> target.deploy(cluster("kept").kraft(1).kafka(1).build()))
-        .hasMessageContaining("as the kept volumes have");
-    assertThatThrownBy(
-            () ->
-                target.deploy(
-                    spec("kept", kafka -> {}).toBuilder().security(security -> {}).build()))
-        .hasMessageContainingAll("kafka.storage: ephemeral", "deploy without secured(...) first");
+    assertFails(FailureCode.NOT_FOUND, () -> target.attach("kept"), "kept");
+    assertFails(
+        FailureCode.UNSUPPORTED_CHANGE,
+        () -> target.deploy(cluster("kept").kraft(1).kafka(1).build()),
+        "controllers [0]");
+    assertFails(
+        FailureCode.DATA_AT_RISK,
+        () -> target.deploy(spec("kept", kafka -> {}).toBuilder().security(security -> {}).build()),
+        "kafka.storage",
+        "security");
     recordBrokers(operator, "2");
-    assertThatThrownBy(() -> target.deploy(spec)).hasMessageContaining("deploy 2 brokers first");
+    assertFails(FailureCode.DATA_AT_RISK, () -> target.deploy(spec), "kafka.brokers");
     recordBrokers(operator, "1");
     create(spec);
     assertThat(operator.get(Kind.POOL, "kept-broker").text("/status/clusterId"))
@@ -367,11 +378,12 @@ class ReplayApiServerTest {
         .create();
   }
 
-  private static void assertDataAtRisk(ThrowingCallable call, String text) {
+  /** Checks the code of a failure, and that it names the objects or values that cause it. */
+  private static void assertFails(FailureCode code, ThrowingCallable call, String... subjects) {
     assertThatThrownBy(call)
-        .hasMessageContaining(text)
         .isInstanceOfSatisfying(
-            ApplyException.class, e -> assertThat(e.code()).isEqualTo(FailureCode.DATA_AT_RISK));
+            ProvisioningException.class, e -> assertThat(e.code()).isEqualTo(code))
+        .hasMessageContainingAll(subjects);
   }
 
   @Test
@@ -387,7 +399,7 @@ class ReplayApiServerTest {
         .patch(
             PatchContext.of(PatchType.JSON),
             "[{\"op\": \"add\", \"path\": \"/spec/storage/volumes/-\", \"value\": {\"id\": 1, \"type\": \"persistent-claim\", \"size\": \"1Gi\"}}]");
-    assertDataAtRisk(() -> target.forceConflicts().deploy(spec), "the volumes [0, 1]");
+    assertFails(FailureCode.DATA_AT_RISK, () -> target.forceConflicts().deploy(spec), "[0, 1]");
 
     CompletableFuture<Boolean> deletion =
         begin(
@@ -413,8 +425,7 @@ class ReplayApiServerTest {
             claim ->
                 !claim.isMarkedForDeletion()
                     && claim.getMetadata().getName().equals("data-0-foreign-main-0"));
-    assertDataAtRisk(
-        () -> target.deploy(spec), "no node would use the kept claims data-0-foreign-main-0");
+    assertFails(FailureCode.DATA_AT_RISK, () -> target.deploy(spec), "data-0-foreign-main-0");
   }
 
   @Test
@@ -430,7 +441,7 @@ class ReplayApiServerTest {
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             object("metadata", object("annotations", object(Resource.PAUSE, "true"))).toString());
-    assertThatThrownBy(() -> target.deploy(spec)).hasMessageContaining("Kafka resumed is paused");
+    assertFails(FailureCode.CONCURRENT_CHANGE, () -> target.deploy(spec), "Kafka resumed");
     // As an interrupted deletion leaves it.
     operator.resources().setPaused(kafka, true);
     operator.confirmPause();
@@ -460,7 +471,7 @@ class ReplayApiServerTest {
         spec("shared", kafka -> {}).toBuilder()
             .security(security -> security.user("app", user -> user.produce("orders")))
             .build();
-    assertThatThrownBy(() -> target.deploy(secured)).hasMessageContaining("Secret app exists");
+    assertFails(FailureCode.NOT_OWNED, () -> target.deploy(secured), "Secret app");
 
     operator
         .resources()
@@ -471,8 +482,11 @@ class ReplayApiServerTest {
             object("spec", object("kafka", object("config", object("min.insync.replicas", "2"))))
                 .toString());
     long generation = operator.kafka().generation();
-    assertThatThrownBy(() -> target.deploy(spec("shared", kafka -> {})))
-        .hasMessageContainingAll("min.insync.replicas", "forceConflicts()");
+    assertFails(
+        FailureCode.API_SERVER_ERROR,
+        () -> target.deploy(spec("shared", kafka -> {})),
+        "min.insync.replicas",
+        "forceConflicts()");
     CompletableFuture<StrimziDeployment> forced =
         begin(() -> target.forceConflicts().deploy(spec("shared", kafka -> {})));
     operator.conditions(operator.awaitChange(generation), ready());
@@ -557,9 +571,10 @@ class ReplayApiServerTest {
           .updateStatus();
     }
 
-    assertThatThrownBy(new ExternalAddresses(SERVER.client(), plan)::requireDistinct)
-        .hasMessageContaining("192.0.2.1")
-        .hasMessageContaining("expected: a different one for each");
+    assertFails(
+        FailureCode.ADDRESS_UNAVAILABLE,
+        new ExternalAddresses(SERVER.client(), plan)::requireDistinct,
+        "192.0.2.1");
   }
 
   @Test
