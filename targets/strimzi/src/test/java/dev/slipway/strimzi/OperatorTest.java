@@ -57,7 +57,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs on a cluster with a real Strimzi operator that watches all namespaces. With Strimzi 0.45 the
- * cluster has ZooKeeper, otherwise a dedicated controller. The steps build on each other.
+ * cluster has three ZooKeeper servers, otherwise three dedicated controllers. The steps build on
+ * each other.
  */
 @Tag("strimzi")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -83,8 +84,8 @@ class OperatorTest {
   private ClusterSpec spec(int brokers, Consumer<KafkaSpec.Builder> options) {
     NeedsKafka quorum =
         usesZooKeeper
-            ? cluster(NAME).zookeeper(zookeeper -> small(zookeeper.servers(1)))
-            : cluster(NAME).kraft(kraft -> small(kraft.controllers(1)));
+            ? cluster(NAME).zookeeper(zookeeper -> small(zookeeper.servers(3)))
+            : cluster(NAME).kraft(kraft -> small(kraft.controllers(3)));
     return quorum
         .kafka(
             kafka ->
@@ -209,7 +210,7 @@ class OperatorTest {
                       attached.plan())
                   .read(Optional.empty())
                   .nodes())
-          .hasSize(4)
+          .hasSize(6)
           .allMatch(node -> node.problem().isEmpty() && !node.node().lastLogLines().isEmpty());
     }
   }
