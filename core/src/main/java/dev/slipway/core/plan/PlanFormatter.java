@@ -229,7 +229,7 @@ final class PlanFormatter {
                 rows.add(
                     List.of(
                         workload.name(),
-                        workload.image(),
+                        workload.image().isEmpty() ? "chosen by the operator" : workload.image(),
                         Integer.toString(workload.port().number()))));
     if (rows.size() > 1) {
       table("Monitoring", rows);
