@@ -51,6 +51,10 @@ spec:
       containers:
       - args:
         - "/etc/slipway/$(POD_NAME).properties"
+        - "--override"
+        - "socket.connection.setup.timeout.ms=2000"
+        - "--override"
+        - "socket.connection.setup.timeout.max.ms=4000"
         command:
         - "/bin/bash"
         - "/etc/slipway/start.sh"
