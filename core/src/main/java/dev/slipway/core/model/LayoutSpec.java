@@ -29,27 +29,23 @@ public abstract class LayoutSpec {
    * The name of the StatefulSet, with which the names of its pods begin. If unspecified, the name
    * of the cluster with {@code -broker}, {@code -controller} or {@code -zookeeper}.
    */
-  @Format(TextFormat.SERVICE_NAME)
-  public abstract Optional<String> statefulSet();
+  @Format(TextFormat.SERVICE_NAME) public abstract Optional<String> statefulSet();
 
   /** The name of the headless Service. If unspecified, that of the StatefulSet. */
-  @Format(TextFormat.SERVICE_NAME)
-  public abstract Optional<String> headlessService();
+  @Format(TextFormat.SERVICE_NAME) public abstract Optional<String> headlessService();
 
   /**
    * The name of the Service for clients, which controllers don't have. If unspecified, the name of
    * the cluster with {@code -bootstrap} for brokers, and that of the StatefulSet with {@code
    * -client} for ZooKeeper servers.
    */
-  @Format(TextFormat.SERVICE_NAME)
-  public abstract Optional<String> clientService();
+  @Format(TextFormat.SERVICE_NAME) public abstract Optional<String> clientService();
 
   /**
    * The name of the folder with the data, at the top of the volume. If unspecified, {@code logs}
    * for Kafka and {@code zookeeper} for ZooKeeper.
    */
-  @Format(TextFormat.FOLDER_NAME)
-  public abstract Optional<String> dataFolder();
+  @Format(TextFormat.FOLDER_NAME) public abstract Optional<String> dataFolder();
 
   /** The id of the user that runs the nodes and owns their data. If unspecified, 1000. */
   public abstract OptionalInt userId();
@@ -61,22 +57,19 @@ public abstract class LayoutSpec {
    * The name in Kafka's settings of the brokers' listener for clients inside the Kubernetes
    * cluster. All other options still call it {@code client}. If unspecified, {@code CLIENT}.
    */
-  @Format(TextFormat.FREE_TEXT)
-  public abstract Optional<String> clientListener();
+  @Format(TextFormat.FREE_TEXT) public abstract Optional<String> clientListener();
 
   /**
    * The name in Kafka's settings of the listener between brokers. If unspecified, {@code INTERNAL}.
    */
-  @Format(TextFormat.FREE_TEXT)
-  public abstract Optional<String> internalListener();
+  @Format(TextFormat.FREE_TEXT) public abstract Optional<String> internalListener();
 
   /**
    * The labels by which the StatefulSet and the Services select the pods. They must include {@code
    * app.kubernetes.io/instance} and {@code app.kubernetes.io/component}. If unspecified, {@code
    * slipway.dev/cluster} and {@code app.kubernetes.io/component}.
    */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
-  public abstract Map<String, String> selectorLabels();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> selectorLabels();
 
   /**
    * The choice to name the Services of brokers with load balancers like those with NodePorts, as in

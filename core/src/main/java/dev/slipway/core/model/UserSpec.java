@@ -33,8 +33,7 @@ public abstract class UserSpec {
    * <p>The name has up to 64 letters, digits, dots, hyphens, underscores and at signs. In the name
    * of the user's Secret, a name that isn't a DNS subdomain is converted and gets a hash.
    */
-  @Format(TextFormat.USER_NAME)
-  public abstract String name();
+  @Format(TextFormat.USER_NAME) public abstract String name();
 
   /**
    * The topics to which the user may write. It may also create them. If unspecified, none.
@@ -42,28 +41,23 @@ public abstract class UserSpec {
    * @see <a href="https://kafka.apache.org/39/documentation.html#operations_in_kafka">Kafka:
    *     operations</a>
    */
-  @Format(TextFormat.TOPIC_PATTERN)
-  public abstract List<String> produces();
+  @Format(TextFormat.TOPIC_PATTERN) public abstract List<String> produces();
 
   /** The topics that the user may read. If unspecified, none. */
-  @Format(TextFormat.TOPIC_PATTERN)
-  public abstract List<String> consumes();
+  @Format(TextFormat.TOPIC_PATTERN) public abstract List<String> consumes();
 
   /** The consumer groups that the user may join. If unspecified, none. */
-  @Format(TextFormat.ID_PATTERN)
-  public abstract List<String> groups();
+  @Format(TextFormat.ID_PATTERN) public abstract List<String> groups();
 
   /** The transactional ids that the user may use. If unspecified, none. */
-  @Format(TextFormat.ID_PATTERN)
-  public abstract List<String> transactionalIds();
+  @Format(TextFormat.ID_PATTERN) public abstract List<String> transactionalIds();
 
   /**
    * The {@code application.id} of each Kafka Streams application that runs as the user. It may do
    * everything with the group of that name, and with the topics and transactional ids that begin
    * with the name and a hyphen. If unspecified, none.
    */
-  @Format(TextFormat.APPLICATION_ID)
-  public abstract List<String> streamsApplications();
+  @Format(TextFormat.APPLICATION_ID) public abstract List<String> streamsApplications();
 
   /** Further ACLs of the user. If unspecified, none. */
   public abstract List<AclSpec> acls();
@@ -88,12 +82,10 @@ public abstract class UserSpec {
    * The name of a Secret in the brokers' namespace that has the user's password. If unspecified,
    * and in an embedded cluster, the password is random.
    */
-  @Format(TextFormat.OBJECT_NAME)
-  public abstract Optional<String> passwordSecret();
+  @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> passwordSecret();
 
   /** The key of the password in {@link #passwordSecret()}. If unspecified, {@code password}. */
-  @Format(TextFormat.SECRET_KEY)
-  public abstract Optional<String> passwordKey();
+  @Format(TextFormat.SECRET_KEY) public abstract Optional<String> passwordKey();
 
   /**
    * The amount that the user may write to each broker in a second. If unspecified, there is no
