@@ -7,6 +7,7 @@ import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -88,6 +89,14 @@ class ReleasedLayoutsTest {
           objects.find(StatefulSet.class, set.getMetadata().getName()).orElseThrow();
       assertThat(set.getSpec().getTemplate().getMetadata().getAnnotations())
           .containsKeys(Labels.CONFIG_HASH, Labels.NODE_HASHES);
+      // The connection timeouts are in no hash.
+      set.getSpec()
+          .getTemplate()
+          .getSpec()
+          .getContainers()
+          .get(0)
+          .getArgs()
+          .removeAll(KafkaEntrypoint.CONNECTION_TIMEOUTS);
       Map<String, String> fields = new TreeMap<>(fields(set));
       // The agent's part of probes and options is in no hash.
       fields
