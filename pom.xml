@@ -600,6 +600,7 @@
               <id>default-cli</id>
               <configuration>
                 <overview>${maven.multiModuleProjectDirectory}/docs/overview.html</overview>
+                <skippedModules>slipway-node-host,slipway-test-support</skippedModules>
               </configuration>
             </execution>
             <execution>
