@@ -56,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 class BadDaysClusterTest {
   private static final String NAME = "bad-days";
+  private static final String ZONE = "topology.kubernetes.io/zone";
 
   /** The label of the Kubernetes nodes that this cluster can use. So no other test loses a zone. */
   private static final String AVAILABLE = "slipway.test/bad-days";
@@ -102,8 +103,7 @@ class BadDaysClusterTest {
         Ledger ledger = Ledger.open(kafka);
         Admin admin = Admin.create(kafka.clientSettings())) {
       assertThat(real.target().diff(spec(4, 500)).isEmpty()).isTrue();
-      restartsBrokerWhileOtherZoneIsDown(admin);
-      ledger.awaitMore(100);
+      restartsBrokerWhileOtherZoneIsDown(admin, ledger);
       allowsNoEvictionWhileControllerObserves(admin);
       removesBrokerWithoutVolume(admin);
       ledger.awaitMore(100);
@@ -118,7 +118,7 @@ class BadDaysClusterTest {
   }
 
   /** Restarts a broker of the fullest zone, which also waits for a replica that is being added. */
-  private void restartsBrokerWhileOtherZoneIsDown(Admin admin) throws Exception {
+  private void restartsBrokerWhileOtherZoneIsDown(Admin admin, Ledger ledger) throws Exception {
     Map<String, List<Integer>> brokers =
         IntStream.range(0, 4)
             .boxed()
@@ -127,15 +127,17 @@ class BadDaysClusterTest {
     assertThat(brokers.values()).extracting(List::size).containsExactlyInAnyOrder(2, 1, 1);
     List<Integer> pair =
         brokers.values().stream().filter(ids -> ids.size() == 2).findFirst().orElseThrow();
-    String lost =
-        brokers.keySet().stream()
-            .filter(node -> !pair.equals(brokers.get(node)))
-            .findFirst()
-            .orElseThrow();
+    // The volume of broker 0 must stay free to move to another Kubernetes node.
+    int lost = IntStream.range(1, 4).filter(id -> !pair.contains(id)).findFirst().orElseThrow();
+    PodResource victim = pod("broker-" + lost);
+    String lostNode = victim.get().getSpec().getNodeName();
+    keepVolumeInZone("broker-" + lost, lostNode);
     beginSlowMove(admin, pair.get(1), pair.get(0));
     assertThat(metric(pair.get(0), "kafka_server_followerreplication_byte_rate")).isPositive();
 
-    setAvailable(lost, false);
+    setAvailable(lostNode, false);
+    victim.withGracePeriod(1).delete();
+    Until.met(() -> admin.describeCluster().nodes().get().size() == 3);
     PodResource survivor = pod("broker-" + pair.get(0));
     String former = survivor.get().getMetadata().getUid();
     survivor.delete();
@@ -144,9 +146,27 @@ class BadDaysClusterTest {
     assertThat(admin.listPartitionReassignments().reassignments().get()).hasSize(1);
     assertThat(metric(pair.get(1), "kafka_server_replicamanager_reassigningpartitions"))
         .isEqualTo(1);
+    ledger.awaitMore(100);
+    assertThat(victim.get().getSpec().getNodeName()).isNull();
 
-    setAvailable(lost, true);
+    setAvailable(lostNode, true);
+    Until.met(victim::isReady);
     admin.deleteTopics(List.of("moving", "throttled")).all().get();
+  }
+
+  /** Restricts the volume of a broker to the zone of a Kubernetes node, as a cloud does. */
+  private void keepVolumeInZone(String broker, String node) {
+    String zone = real.client().nodes().withName(node).get().getMetadata().getLabels().get(ZONE);
+    real.client()
+        .persistentVolumes()
+        .withName(claim(broker).get().getSpec().getVolumeName())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            """
+            {"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [
+              {"matchExpressions": [{"key": "%s", "operator": "In", "values": ["%s"]}]}]}}}}
+            """
+                .formatted(ZONE, zone));
   }
 
   private void beginSlowMove(Admin admin, int from, int to) throws Exception {
