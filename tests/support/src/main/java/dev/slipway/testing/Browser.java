@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
 import java.io.File;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,10 +21,12 @@ import org.junit.jupiter.api.Assumptions;
 
 /** A headless Chromium that is controlled by the WebDriver protocol. It resolves no host names. */
 public final class Browser implements AutoCloseable {
+  private static final int START_ATTEMPTS = 20;
+
   private final ObjectMapper json = new ObjectMapper();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final Process driver;
+  private final Driver driver;
   private String session;
 
   /** Starts a browser, or aborts the test if {@code chromedriver} isn't installed. */
@@ -31,20 +35,8 @@ public final class Browser implements AutoCloseable {
         Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "chromedriver"))),
         "chromedriver is not on the PATH");
-    driver =
-        new ProcessBuilder("chromedriver", "--port=0")
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    session =
-        "http://127.0.0.1:"
-            + driver
-                .inputReader()
-                .lines()
-                .filter(line -> line.contains("successfully"))
-                .findFirst()
-                .orElseThrow()
-                .replaceAll("\\D", "")
-            + "/session";
+    driver = startDriver();
+    session = "http://127.0.0.1:" + driver.port() + "/session";
     // Chromium has no sandbox for root, which is the user of many build containers.
     List<String> options =
         List.of(
@@ -66,6 +58,32 @@ public final class Browser implements AutoCloseable {
                 .path("sessionId")
                 .asText();
     screen(1280, "light");
+  }
+
+  private record Driver(Process process, int port) {}
+
+  /**
+   * Starts {@code chromedriver}, repeatedly if necessary. The program chooses a port that is free
+   * for IPv6, and exits if the port is in use for IPv4.
+   */
+  private static Driver startDriver() throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      Process process =
+          new ProcessBuilder("chromedriver", "--port=0")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      BufferedReader lines = process.inputReader();
+      StringBuilder output = new StringBuilder();
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        if (line.contains("successfully")) {
+          return new Driver(process, Integer.parseInt(line.replaceAll("\\D", "")));
+        }
+        output.append('\n').append(line);
+      }
+      if (attempt == START_ATTEMPTS || !output.toString().contains("port not available")) {
+        throw new IOException("chromedriver: exited (expected: a started server)" + output);
+      }
+    }
   }
 
   private JsonNode post(String path, Map<String, ?> body) throws Exception {
@@ -169,7 +187,7 @@ public final class Browser implements AutoCloseable {
               HttpResponse.BodyHandlers.discarding())
           .join();
     } finally {
-      driver.destroy();
+      driver.process().destroy();
     }
   }
 }
