@@ -18,6 +18,13 @@ final class FatalLogDetector {
   // org.apache.zookeeper.server.ZooKeeperCriticalThread.
   private static final String THREAD_OF_ZOOKEEPER = "Severe unrecoverable error, from thread";
 
+  /**
+   * The threads of ZooKeeper that write to the leader. They fail if the leader is lost during a
+   * write, and the server replaces them after the next election.
+   */
+  private static final List<String> WRITERS_TO_LEADER =
+      List.of("FollowerRequestProcessor:", "ObserverRequestProcessor:", "LearnerSender:");
+
   // kafka.server.BrokerServer and ControllerServer.
   private static final List<String> KRAFT_STARTUP =
       List.of("Fatal error during broker startup", "Fatal error during controller startup");
@@ -49,7 +56,8 @@ final class FatalLogDetector {
     boolean threadEnded =
         message.endsWith(THREAD_OF_KAFKA)
             || message.startsWith(UNCAUGHT_IN_KAFKA)
-            || message.startsWith(THREAD_OF_ZOOKEEPER);
+            || (message.startsWith(THREAD_OF_ZOOKEEPER)
+                && WRITERS_TO_LEADER.stream().noneMatch(message::contains));
     return threadEnded
         ? Optional.of(
             "its thread %s failed: %s"

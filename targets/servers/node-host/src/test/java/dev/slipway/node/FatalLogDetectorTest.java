@@ -34,6 +34,17 @@ class FatalLogDetectorTest {
         .contains("its thread main failed: IOException: disk");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"FollowerRequestProcessor:3", "ObserverRequestProcessor:4", "LearnerSender:3"})
+  void ignoresFailedWriteToLeader(String thread) {
+    String message = "Severe unrecoverable error, from thread : " + thread;
+
+    assertThat(FatalLogDetector.in(logged(message, new IOException("Broken pipe")))).isEmpty();
+    assertThat(FatalLogDetector.in(logged(message, new OutOfMemoryError("Java heap space"))))
+        .contains("ran out of memory: Java heap space");
+  }
+
   @Test
   void ignoresRecoverableErrors() {
     Exception ring = new IOException("a");
