@@ -8,6 +8,7 @@ import dev.slipway.core.target.ClusterNode;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.testing.Until;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.ZooKeeper;
@@ -37,6 +38,9 @@ class ZooKeeperLeaderLossTest {
         for (int request = 0; request < 24; request++) {
           client.setData("/", new byte[512 << 10], -1, (code, path, context, stat) -> {}, null);
         }
+        // Waits until the follower has 20 requests, or has already given up the leader.
+        Until.met(() -> !status(follower).matches("(?s).*Outstanding: 1?\\d\\b.*Mode: follower.*"));
+        kafka.server(leader.id()).kill();
 
         Until.met(
             () -> {
@@ -50,10 +54,14 @@ class ZooKeeperLeaderLossTest {
   }
 
   private boolean isLeader(ServerPlan server) {
+    return status(server).contains("Mode: leader");
+  }
+
+  private static String status(ServerPlan server) {
     try {
-      return FourLetterWord.ask("srvr", server.client(), Until.LIMIT).contains("Mode: leader");
+      return FourLetterWord.ask("srvr", server.client(), Duration.ofSeconds(30));
     } catch (IOException duringElection) {
-      return false;
+      return "";
     }
   }
 }

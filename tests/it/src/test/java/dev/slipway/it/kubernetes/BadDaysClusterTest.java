@@ -136,7 +136,9 @@ class BadDaysClusterTest {
     assertThat(metric(pair.get(0), "kafka_server_followerreplication_byte_rate")).isPositive();
 
     setAvailable(lostNode, false);
+    String killed = victim.get().getMetadata().getUid();
     victim.withGracePeriod(1).delete();
+    Until.met(() -> isNew(victim, killed));
     Until.met(() -> admin.describeCluster().nodes().get().size() == 3);
     PodResource survivor = pod("broker-" + pair.get(0));
     String former = survivor.get().getMetadata().getUid();
