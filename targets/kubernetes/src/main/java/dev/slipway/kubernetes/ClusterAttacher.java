@@ -68,6 +68,6 @@ final class ClusterAttacher {
             + namespace
             + " (expected: the ConfigMap "
             + OwnerObject.name(name)
-            + ", which every deployed cluster has); use the namespace of its brokers");
+            + ", which every deployed cluster has)\n  fix: deploy the cluster; if it runs in another namespace, pass the namespace of its brokers");
   }
 }

@@ -154,7 +154,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
                         client.names(),
                         "the Secret "
                             + client.names().state()
-                            + ", which every deployed cluster has); read(...) describes the clusters of others"));
+                            + ", which every deployed cluster has)\n  fix: deploy the cluster, or pass the namespace in which it runs; use read(...) for a cluster that Slipway didn't deploy"));
     Optional<Resource> kafka = client.get(Kind.KAFKA, name);
     return new StrimziDeployment(
         target,

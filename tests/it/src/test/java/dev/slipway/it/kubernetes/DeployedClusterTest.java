@@ -113,7 +113,7 @@ class DeployedClusterTest {
     assertThatThrownBy(() -> target().attach("nobody"))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.NOT_FOUND))
-        .hasMessageContaining("nobody-slipway");
+        .hasMessageContainingAll("nobody-slipway", "fix: deploy the cluster");
   }
 
   @Test

@@ -114,7 +114,7 @@ class ReviewTest {
                     .build()))
         .extracting(Risk::toString)
         .containsExactly(
-            "irreversible: partitions can't be removed again, and keys go to other ones: orders 6 → 12",
+            "irreversible: partitions can't be removed again, and keys go to other partitions: orders 6 → 12",
             "deletes data: Kafka may delete records that it keeps now: orders retention.ms 9000 → 100");
     assertThat(
             risks(

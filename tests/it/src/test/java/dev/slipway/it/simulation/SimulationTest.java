@@ -273,6 +273,7 @@ class SimulationTest {
       String approval = patching.apply("a").diff(spec).summary().approval();
 
       assertThatThrownBy(() -> patching.apply("b").deployApproved(spec, approval))
+          .hasMessageContainingAll(approval, "since the diff", "this call changed nothing")
           .isInstanceOf(ApplyException.class)
           .satisfies(hasCode(FailureCode.NOT_APPROVED));
       patching.apply("a").deployApproved(spec, approval).close();

@@ -159,7 +159,7 @@ public final class CredentialStore {
                 new Change(
                     Action.PATCH,
                     "Secret " + namespace(name) + "/" + name,
-                    "these keys are outdated: " + String.join(", ", data.keySet()))));
+                    "these keys change: " + String.join(", ", data.keySet()))));
     return changes;
   }
 

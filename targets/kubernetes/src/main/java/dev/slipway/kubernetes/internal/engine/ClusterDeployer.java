@@ -119,15 +119,15 @@ public final class ClusterDeployer {
                 FailureCode.NOT_APPROVED,
                 "Cluster '"
                     + stage.plan().name()
-                    + "': its changes have the approval "
-                    + now.summary().approval()
-                    + " (expected: "
+                    + "': approval "
                     + PrintableText.of(approved)
-                    + "), so the cluster or the specification has changed since"
+                    + " does not match the present changes (expected: "
+                    + now.summary().approval()
+                    + "). The cluster or the specification has changed since the diff, or the approved changes are already applied"
                     + now.summary().notCompared().stream()
                         .map(part -> "; not compared: " + part)
                         .collect(Collectors.joining())
-                    + "; nothing was changed\n  fix: review the result of diff(...) again, and pass its summary().approval()");
+                    + "; this call changed nothing\n  fix: review the result of diff(...) again, and pass its summary().approval()");
           }
         });
   }
@@ -271,7 +271,7 @@ public final class ClusterDeployer {
     difference
         .volumeExpansion()
         .await(difference.rendered().plan().name(), context.client(), context.tracker());
-    context.tracker().report("ready", "all servers are ready");
+    context.tracker().report("ready", "all nodes are ready");
   }
 
   /**

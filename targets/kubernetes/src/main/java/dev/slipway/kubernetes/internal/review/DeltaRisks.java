@@ -27,7 +27,7 @@ public final class DeltaRisks {
   private static final int MOST_NAMES = 10;
 
   private static final Risk PARTITIONS =
-      new Risk(IRREVERSIBLE, "partitions can't be removed again, and keys go to other ones");
+      new Risk(IRREVERSIBLE, "partitions can't be removed again, and keys go to other partitions");
   private static final Risk DELETION =
       new Risk(DELETES_DATA, "Kafka may delete records that it keeps now");
   private static final Risk LOSS =
