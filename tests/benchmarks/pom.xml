@@ -22,6 +22,8 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- The number of runs of each variant. -->
     <bench.runs>5</bench.runs>
+    <!-- The maximum heap of the JVM that runs the benchmark. -->
+    <bench.heap>2g</bench.heap>
     <!-- A regular expression for the rows of the benchmark Start. -->
     <bench.of>.</bench.of>
   </properties>
@@ -184,6 +186,7 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
+                    <argument>-Xmx${bench.heap}</argument>
                     <argument>-Dorg.slf4j.simpleLogger.defaultLogLevel=error</argument>
                     <argument>-cp</argument>
                     <classpath/>
