@@ -42,6 +42,7 @@ class ConsumersTest {
 
   @Repeat
   @Tag("thorough")
+  @Tag("part-consumers")
   @ParameterizedTest
   @ValueSource(
       strings = {
