@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One value that a deployment changes. Its risk and its text are derived from these fields.
  *
+ * <p>This type must stay compatible, since the released {@code ClusterAdmin.userChanges} exposes
+ * it.
+ *
  * @param before the present value; empty if there is none
  * @param after the planned value; empty if the present one is removed
  */

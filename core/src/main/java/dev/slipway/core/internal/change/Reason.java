@@ -1,6 +1,10 @@
 package dev.slipway.core.internal.change;
 
-/** The reason of a {@link Delta}. */
+/**
+ * The reason of a {@link Delta}.
+ *
+ * <p>This type must stay compatible, since {@link Delta} exposes it.
+ */
 public enum Reason {
   /** The present value differs from the planned one. */
   DIFFERS,

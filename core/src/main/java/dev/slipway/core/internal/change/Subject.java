@@ -2,7 +2,11 @@ package dev.slipway.core.internal.change;
 
 import dev.slipway.core.plan.AclPlan;
 
-/** The part of a cluster that a {@link Delta} changes. */
+/**
+ * The part of a cluster that a {@link Delta} changes.
+ *
+ * <p>This type must stay compatible, since {@link Delta} exposes it.
+ */
 public sealed interface Subject {
   /** Returns the name of the subject; empty if a cluster has only one of its kind. */
   default String name() {

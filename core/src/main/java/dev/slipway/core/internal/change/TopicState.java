@@ -12,6 +12,8 @@ import java.util.TreeMap;
 /**
  * A topic as it exists.
  *
+ * <p>This type must stay compatible, since the released {@code ClusterAdmin.topics} exposes it.
+ *
  * @param fewestReplicas the lowest number of replicas among its partitions
  * @param mostReplicas the highest number
  * @param settings the effective values of the settings that were read

@@ -1,5 +1,6 @@
 package dev.slipway.it.api;
 
+import dev.slipway.it.released.FrozenInternalTypes;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -26,7 +27,8 @@ import org.apiguardian.api.API;
  * sorted line for each member.
  *
  * <p>Members that a public type inherits from a type that is not public count as its own. Members
- * of {@code Object} and names of parameters are left out.
+ * of {@code Object} and names of parameters are left out. So are internal packages, except for
+ * {@link FrozenInternalTypes}.
  */
 final class PublicApi {
   private static final int MODIFIERS =
@@ -58,7 +60,8 @@ final class PublicApi {
     return (Modifier.isPublic(type.getModifiers()) || Modifier.isProtected(type.getModifiers()))
         && !type.isAnonymousClass()
         && !type.isLocalClass()
-        && !(type.getPackageName() + ".").contains(".internal.")
+        && (!(type.getPackageName() + ".").contains(".internal.")
+            || FrozenInternalTypes.contains(type.getName()))
         && (around == null || isVisible(around));
   }
 
@@ -84,6 +87,8 @@ final class PublicApi {
     }
     if (type.isAnnotationPresent(API.class)) {
       words.add(type.getAnnotation(API.class).status().name().toLowerCase(Locale.ROOT));
+    } else if (FrozenInternalTypes.contains(type.getName())) {
+      words.add("internal");
     }
     return String.join(" ", words);
   }
