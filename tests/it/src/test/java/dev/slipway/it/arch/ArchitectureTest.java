@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.slipway.it.arch.fixture.leak.Leaks;
 import dev.slipway.it.released.Release;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -116,6 +117,20 @@ class ArchitectureTest {
     assertThatThrownBy(() -> violation.getKey().check(FIXTURES))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(violation.getValue());
+  }
+
+  @Test
+  void refusesEachKindOfNewLeak() {
+    List<String> violations =
+        Rules.PUBLIC_API_HAS_NO_INTERNAL_TYPES.evaluate(FIXTURES).getFailureReport().getDetails();
+
+    assertThat(Leaks.class.getClasses())
+        .isNotEmpty()
+        .allSatisfy(
+            type ->
+                assertThat(violations)
+                    .as(type.getSimpleName())
+                    .anyMatch(line -> line.startsWith(type.getName() + " exposes ")));
   }
 
   @Test

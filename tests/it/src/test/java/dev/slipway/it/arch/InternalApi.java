@@ -2,10 +2,13 @@ package dev.slipway.it.arch;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
+import dev.slipway.it.released.FrozenInternalTypes;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -50,32 +53,75 @@ final class InternalApi {
         .anyMatch(allowed -> (user.getPackageName() + ".").startsWith(allowed + "."));
   }
 
-  /** Checks whether users can name a type. */
-  static boolean isPublic(JavaClass type) {
+  /** Checks whether a type is in the API texts, which also have marked and frozen types. */
+  static boolean isInApiText(JavaClass type) {
     return isVisible(type)
-        && !isInternal(type)
-        && type.getEnclosingClass().map(InternalApi::isPublic).orElse(true);
+        && (!isInInternalPackage(type) || FrozenInternalTypes.contains(type.getName()))
+        && type.getEnclosingClass().map(InternalApi::isInApiText).orElse(true);
   }
 
-  /** Returns the types that users meet in the declaration of a type and of its members. */
-  static Stream<JavaClass> signatureTypes(JavaClass type) {
+  /**
+   * Returns a message for each internal type that a type must not have in its signatures. Type
+   * arguments, bounds and the elements of arrays count too.
+   */
+  static Stream<String> leaks(JavaClass type) {
+    return withHiddenSupertypes(type)
+        .flatMap(
+            owner ->
+                Stream.concat(
+                    leaks(type, owner.getName(), declarationTypes(owner)),
+                    owner.getMembers().stream()
+                        .filter(InternalApi::isVisible)
+                        .filter(
+                            member -> owner.equals(type) || !(member instanceof JavaConstructor))
+                        .flatMap(
+                            member -> leaks(type, member.getFullName(), signatureTypes(member)))))
+        .distinct();
+  }
+
+  private static Stream<String> leaks(JavaClass type, String place, Stream<JavaType> signature) {
+    return signature
+        .flatMap(used -> used.getAllInvolvedRawTypes().stream())
+        .filter(used -> !mayExpose(type, place, used))
+        .map(used -> type.getName() + " exposes " + used.getName() + " in " + place);
+  }
+
+  private static boolean mayExpose(JavaClass type, String place, JavaClass used) {
+    if (!isInInternalPackage(used)) {
+      return !isMarked(used) || isInternal(type);
+    }
+    return FrozenInternalTypes.contains(type.getName())
+        ? FrozenInternalTypes.contains(used.getName())
+        : FrozenInternalTypes.isReleasedIn(place, used.getName());
+  }
+
+  /** Returns a type, and the supertypes whose members users can only reach through it. */
+  private static Stream<JavaClass> withHiddenSupertypes(JavaClass type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.concat(type.getRawSuperclass().stream(), type.getRawInterfaces().stream())
+            .filter(supertype -> !isInApiText(supertype))
+            .flatMap(InternalApi::withHiddenSupertypes));
+  }
+
+  private static Stream<JavaType> declarationTypes(JavaClass type) {
     return Stream.<Stream<? extends JavaType>>of(
+            type.getTypeParameters().stream(),
             type.getSuperclass().stream(),
-            type.getInterfaces().stream(),
-            type.getFields().stream().filter(InternalApi::isVisible).map(JavaField::getType),
-            type.getCodeUnits().stream()
-                .filter(InternalApi::isVisible)
-                .flatMap(InternalApi::signatureTypes))
-        .flatMap(types -> types)
-        .flatMap(used -> used.getAllInvolvedRawTypes().stream());
+            type.getInterfaces().stream())
+        .flatMap(types -> types);
   }
 
-  private static Stream<JavaType> signatureTypes(JavaCodeUnit method) {
-    return Stream.of(
-            Stream.of(method.getReturnType()),
-            method.getParameterTypes().stream(),
-            method.getExceptionTypes().stream().map(JavaType.class::cast))
-        .flatMap(types -> types);
+  private static Stream<JavaType> signatureTypes(JavaMember member) {
+    if (member instanceof JavaCodeUnit method) {
+      return Stream.<Stream<? extends JavaType>>of(
+              method.getTypeParameters().stream(),
+              Stream.of(method.getReturnType()),
+              method.getParameterTypes().stream(),
+              method.getExceptionTypes().stream())
+          .flatMap(types -> types);
+    }
+    return Stream.of(((JavaField) member).getType());
   }
 
   private static boolean isVisible(HasModifiers element) {

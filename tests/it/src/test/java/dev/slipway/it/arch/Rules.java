@@ -370,14 +370,12 @@ final class Rules {
 
   static final ArchRule PUBLIC_API_HAS_NO_INTERNAL_TYPES =
       classes()
-          .that(describe("are public API", InternalApi::isPublic))
+          .that(describe("are in the API texts", InternalApi::isInApiText))
           .should(
               new ArchCondition<>("have no internal type in a signature") {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {
-                  InternalApi.signatureTypes(type)
-                      .filter(InternalApi::isInternal)
-                      .map(internal -> type.getName() + " exposes " + internal.getName())
+                  InternalApi.leaks(type)
                       .forEach(message -> events.add(SimpleConditionEvent.violated(type, message)));
                 }
               })
