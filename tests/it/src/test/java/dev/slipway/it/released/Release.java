@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public enum Release {
   FIRST("cbee35fc"),
   SECOND("96d3dd9f"),
-  THIRD("0b777082");
+  THIRD("0b777082"),
+  FOURTH("9d6b7584");
 
   private final String commit;
 

@@ -9,6 +9,7 @@ import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
+import dev.slipway.verify.existing.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -125,6 +127,31 @@ class ReleasedDataTest {
       assertThat(records(kafka)).hasSize(3);
       assertThat(Permissions.principals(kafka.clientSettings())).doesNotContain("User:ann");
       assertThat(Permissions.quotas(kafka.clientSettings())).isEmpty();
+    }
+  }
+
+  /** Tests a backup and the twin's file of the same cluster, whose specified user is replaced. */
+  @Test
+  @Tag("thorough")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Kafka deletes no topic there: KAFKA-1194")
+  void restoresSecuredBackupThatMatchesFileOfTwin() throws Exception {
+    try (EmbeddedDeployment kafka =
+            EmbeddedTarget.create().deploy(ReleasedOriginSpecs.withUser("clerk"));
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      assertThat(kafka.restore().from(Release.FOURTH.resolve("backup")).records()).isEqualTo(3);
+
+      checkData(kafka);
+      assertThat(
+              ExistingCluster.of(kafka.clientSettings())
+                  .differencesFrom(ReleasedTwinTest.WITH_ORIGIN))
+          // The defaults of embedded brokers may change.
+          .filteredOn(difference -> !difference.startsWith("setting "))
+          .containsExactly(
+              "user clerk: only in the cluster", "user till: only in the specification");
+      // A deployment recognizes the credentials of the release by this number.
+      assertThat(admin.describeUserScramCredentials().description("clerk").get().credentialInfos())
+          .extracting(ScramCredentialInfo::iterations)
+          .containsExactly(4097);
     }
   }
 

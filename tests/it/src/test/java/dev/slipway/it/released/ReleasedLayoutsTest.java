@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.json.PlanJson;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
@@ -32,7 +31,7 @@ class ReleasedLayoutsTest {
 
   @Test
   void readsLayoutWithRacks() throws IOException {
-    ClusterPlan plan = plan(StoredObjects.of(Release.THIRD, "racks"), "racks");
+    ClusterPlan plan = StoredObjects.of(Release.THIRD, "racks").plan("racks", providers);
 
     assertThat(plan.spec()).isEqualTo(ReleasedLayoutSpecs.racks());
     assertThat(plan.brokerIds()).containsExactly(100, 101);
@@ -41,8 +40,8 @@ class ReleasedLayoutsTest {
   @Test
   void readsCompressedDocuments() throws IOException {
     StoredObjects objects = StoredObjects.of(Release.THIRD, "large");
-    ConfigMap owner = owner(objects, "large");
-    ClusterPlan plan = plan(objects, "large");
+    ConfigMap owner = objects.owner("large");
+    ClusterPlan plan = objects.plan("large", providers);
 
     assertThat(owner.getBinaryData())
         .containsOnlyKeys("spec.json.gz", "plan.json.gz", "topic-settings-to-forget.gz");
@@ -58,8 +57,8 @@ class ReleasedLayoutsTest {
   void keepsTextOfPlan(String state, String cluster) throws IOException {
     StoredObjects objects = StoredObjects.of(Release.THIRD, state);
 
-    assertThat(PlanJson.of(providers.json()).write(plan(objects, cluster)))
-        .isEqualTo(owner(objects, cluster).getData().get(OwnerObject.PLAN));
+    assertThat(PlanJson.of(providers.json()).write(objects.plan(cluster, providers)))
+        .isEqualTo(objects.owner(cluster).getData().get(OwnerObject.PLAN));
   }
 
   /**
@@ -79,7 +78,8 @@ class ReleasedLayoutsTest {
     StoredObjects objects = StoredObjects.of(Release.THIRD, state);
 
     List<StatefulSet> rendered =
-        KubernetesRenderer.render(plan(objects, cluster), ServerVersion.of("1.36"), providers)
+        KubernetesRenderer.render(
+                objects.plan(cluster, providers), ServerVersion.of("1.36"), providers)
             .objects(StatefulSet.class)
             .toList();
 
@@ -110,15 +110,5 @@ class ReleasedLayoutsTest {
 
   private Map<String, String> fields(StatefulSet set) {
     return JsonLeaves.of(providers.serialization().convertValue(set.getSpec(), JsonNode.class));
-  }
-
-  private static ConfigMap owner(StoredObjects objects, String cluster) {
-    return objects.find(ConfigMap.class, OwnerObject.name(cluster)).orElseThrow();
-  }
-
-  private ClusterPlan plan(StoredObjects objects, String cluster) {
-    ConfigMap owner = owner(objects, cluster);
-    ClusterSpec spec = OwnerObject.spec(owner, providers.json(), objects).orElseThrow();
-    return OwnerObject.plan(owner, spec, providers.json(), objects).orElseThrow();
   }
 }

@@ -34,6 +34,7 @@ class ReleasedSpecsTest {
     Map<String, ClusterSpec> specs = new HashMap<>(ReleasedSpecs.all());
     specs.putAll(ReleasedSecuredSpecs.all());
     specs.putAll(ReleasedLayoutSpecs.all());
+    specs.putAll(ReleasedOriginSpecs.all());
     return specs;
   }
 

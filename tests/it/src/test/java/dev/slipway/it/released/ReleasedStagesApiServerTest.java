@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -74,6 +77,38 @@ class ReleasedStagesApiServerTest {
                     .manifests(ReleasedLayoutSpecs.racks())
                     .objects(StatefulSet.class)))
         .isEqualTo(hashes(StoredObjects.of(Release.THIRD, "racks").objects(StatefulSet.class)));
+  }
+
+  /** Tests that only those pods restart that an interrupted change has not replaced yet. */
+  @ParameterizedTest
+  @CsvSource({
+    "renamed, false, ''",
+    "unfinished-creation, true, ''",
+    "unfinished-change, true, broker-0 broker-1 controller-1 controller-2"
+  })
+  void listsClusterAndRemainingRestarts(String state, boolean isUnfinished, String restarted)
+      throws IOException {
+    restored.create(StoredObjects.of(Release.FOURTH, state));
+    KubernetesTarget target = KubernetesTarget.of(API.client());
+
+    Changes changes =
+        target.diff(
+            state.equals("unfinished-change")
+                ? ReleasedOriginSpecs.changed()
+                : ReleasedOriginSpecs.renamed());
+
+    assertThat(target.clusters("renamed"))
+        .containsExactly(
+            new ManagedCluster("renamed", "renamed", Optional.of("3.9.2"), isUnfinished));
+    assertThat(
+            changes.steps().stream()
+                .flatMap(step -> step.changes().stream())
+                .filter(change -> change.action() == Changes.Action.RESTART)
+                .map(change -> change.object().replace("Pod renamed-", ""))
+                .sorted()
+                .collect(Collectors.joining(" ")))
+        .as("%s", changes)
+        .isEqualTo(restarted);
   }
 
   private static Set<String> hashes(Stream<StatefulSet> sets) {

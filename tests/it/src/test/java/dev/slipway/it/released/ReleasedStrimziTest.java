@@ -41,8 +41,17 @@ class ReleasedStrimziTest {
   /** Tests the content of the resources. The operator would restart pods for another one. */
   @Test
   void rendersSameResources() {
-    List<HasMetadata> rendered = StrimziResources.manifests(SPEC, StrimziApi.V1).objects();
+    assertSameResources(objects, StrimziResources.manifests(SPEC, StrimziApi.V1).objects());
+  }
 
+  @Test
+  void rendersSameResourcesWithPinnedVersion() throws IOException {
+    assertSameResources(
+        StoredObjects.of(Release.FOURTH, "pinned"),
+        StrimziResources.manifests(ReleasedOriginSpecs.pinned(), StrimziApi.V1BETA2).objects());
+  }
+
+  private static void assertSameResources(StoredObjects objects, List<HasMetadata> rendered) {
     assertThat(rendered)
         .extracting(HasMetadata::getKind)
         .contains("Kafka", "KafkaNodePool", "KafkaTopic", "KafkaUser");

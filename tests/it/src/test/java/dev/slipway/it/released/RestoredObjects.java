@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -57,6 +58,8 @@ final class RestoredObjects implements AfterEachCallback {
     if (object instanceof Pod pod) {
       // Without a Kubernetes node, the API server connects to no kubelet.
       pod.getSpec().setNodeName(null);
+      // A deployment would replace such a pod if its spread is required.
+      pod.getSpec().setTopologySpreadConstraints(List.of());
     }
     if (object.getMetadata().getManagedFields().isEmpty()) {
       if (object instanceof Service service && !"None".equals(service.getSpec().getClusterIP())) {
@@ -76,7 +79,9 @@ final class RestoredObjects implements AfterEachCallback {
             .convertValue(object, JsonNode.class)
             .path("status");
     if (!status.isEmpty()
-        && (object instanceof Pod || object instanceof GenericKubernetesResource)) {
+        && (object instanceof Pod
+            || object instanceof PersistentVolumeClaim
+            || object instanceof GenericKubernetesResource)) {
       server
           .client()
           .resource(object)

@@ -1,6 +1,11 @@
 package dev.slipway.it.released;
 
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.render.SecretSource;
+import dev.slipway.kubernetes.spi.ProviderSource;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesList;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -37,6 +42,18 @@ record StoredObjects(List<HasMetadata> all) implements SecretSource {
   @Override
   public Optional<StatefulSet> statefulSet(String namespace, String name) {
     return find(StatefulSet.class, name);
+  }
+
+  /** Returns the state ConfigMap of a cluster. */
+  ConfigMap owner(String cluster) {
+    return find(ConfigMap.class, OwnerObject.name(cluster)).orElseThrow();
+  }
+
+  /** Reads the stored plan of a cluster, with its specification. */
+  ClusterPlan plan(String cluster, ProviderSource providers) {
+    ConfigMap owner = owner(cluster);
+    ClusterSpec spec = OwnerObject.spec(owner, providers.json(), this).orElseThrow();
+    return OwnerObject.plan(owner, spec, providers.json(), this).orElseThrow();
   }
 
   <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
