@@ -1,5 +1,6 @@
 package dev.slipway.page;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.target.Deployment;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -37,7 +38,8 @@ final class ClusterPoller implements AutoCloseable {
 
   private void poll(String name, Duration interval, Callable<Object> section, Runnable end) {
     events.remove(name);
-    LoopbackServer.daemon(
+    DaemonThreads.create(
+            "slipway-page",
             () -> {
               try {
                 do {

@@ -3,6 +3,7 @@ package dev.slipway.page;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.slipway.core.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -29,7 +30,8 @@ final class LoopbackServer implements AutoCloseable {
   private static final int TOKEN_BYTES = 16;
 
   private final Map<String, Handler> handlers;
-  private final ExecutorService threads = Executors.newCachedThreadPool(LoopbackServer::daemon);
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(DaemonThreads.factory("slipway-page"));
   private final HttpServer server;
   private final String prefix;
   private final int port;
@@ -49,7 +51,7 @@ final class LoopbackServer implements AutoCloseable {
     new SecureRandom().nextBytes(token);
     prefix = "/" + HexFormat.of().formatHex(token) + "/";
     handlers = Map.of("GET", get, "POST", post);
-    server = bind();
+    server = DaemonThreads.call(LoopbackServer::bind);
     port = server.getAddress().getPort();
     server.createContext("/", this::handle);
     server.setExecutor(threads);
@@ -64,12 +66,6 @@ final class LoopbackServer implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("page: no port of " + HOST + " can be opened", e);
     }
-  }
-
-  static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "slipway-page");
-    thread.setDaemon(true);
-    return thread;
   }
 
   String url() {

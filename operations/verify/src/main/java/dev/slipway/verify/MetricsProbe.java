@@ -2,6 +2,7 @@ package dev.slipway.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.plan.CompanionPlan;
@@ -29,7 +30,8 @@ final class MetricsProbe {
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
   private final Access access;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(ANSWER).build();
+  private final HttpClient http =
+      DaemonThreads.call(HttpClient.newBuilder().connectTimeout(ANSWER)::build);
 
   MetricsProbe(Access access) {
     this.access = access;

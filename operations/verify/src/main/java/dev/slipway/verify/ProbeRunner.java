@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.ProbeResult;
@@ -12,9 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs probes in parallel, each on its own thread, and stops waiting for them at the deadline. */
 final class ProbeRunner implements AutoCloseable {
@@ -22,7 +21,8 @@ final class ProbeRunner implements AutoCloseable {
   private static final Duration LAST_WORDS = Duration.ofMillis(500);
 
   private final Deadline deadline;
-  private final ExecutorService threads = Executors.newCachedThreadPool(daemons());
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(DaemonThreads.factory("slipway-verify"));
   private final List<Task> begun = new ArrayList<>();
 
   ProbeRunner(Deadline deadline) {
@@ -74,14 +74,5 @@ final class ProbeRunner implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
-  }
-
-  private static ThreadFactory daemons() {
-    AtomicInteger count = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, "slipway-verify-" + count.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
   }
 }

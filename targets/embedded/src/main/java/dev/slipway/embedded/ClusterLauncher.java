@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.facts.Feature;
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.MetadataStores;
@@ -88,10 +89,11 @@ final class ClusterLauncher {
     options.containers().ifPresent(containers -> containers.requirePossible(spec));
     EmbeddedPlanner blueprint =
         new EmbeddedPlanner(spec, options, options.catalog().versions(spec.kafka().version()));
-    // This runs in parallel to the planning, since both take a while in a new JVM.
+    // This runs in parallel to the planning, since both take a while in a new JVM. In the common
+    // pool it could wait for blocked tasks of the application.
     CompletableFuture<ServerRuntime> unpacking =
         CompletableFuture.supplyAsync(
-            () -> ServerRuntime.unpacked(spec, options), ClusterLauncher::besideTheCaller);
+            () -> ServerRuntime.unpacked(spec, options), DaemonThreads.executor("unpack"));
     PortReservations ports = PortReservations.open();
     try {
       ClusterPorts wanted = new ClusterPorts(spec, ports);
@@ -133,16 +135,6 @@ final class ClusterLauncher {
       ports.close();
       throw e;
     }
-  }
-
-  /**
-   * Runs the work in a thread of its own. In the common pool it could wait for blocked tasks of the
-   * application.
-   */
-  private static void besideTheCaller(Runnable work) {
-    Thread thread = new Thread(work, "unpack");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   private static ServerRuntime joined(CompletableFuture<ServerRuntime> unpacking) {

@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.BrokersUnavailableException;
@@ -62,7 +63,8 @@ record AdvertisedAddressProbe(ExistingClients clients) {
           .map(
               broker ->
                   CompletableFuture.supplyAsync(
-                      () -> check(broker, cluster, notes), AdvertisedAddressProbe::inOwnThread))
+                      () -> check(broker, cluster, notes),
+                      DaemonThreads.executor("slipway-verify-address")))
           .toList()
           .forEach(result -> results.add(result.join()));
     } catch (RequestRefusedException | BrokersUnavailableException e) {
@@ -78,12 +80,6 @@ record AdvertisedAddressProbe(ExistingClients clients) {
                   : "no broker can be reached there, or its listener has another security protocol"));
     }
     return new VerificationReport(clients.name(), results, List.copyOf(notes), time.elapsed());
-  }
-
-  private static void inOwnThread(Runnable check) {
-    Thread thread = new Thread(check, "slipway-verify-address");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   private ProbeResult check(Node broker, Cluster cluster, Set<String> notes) {

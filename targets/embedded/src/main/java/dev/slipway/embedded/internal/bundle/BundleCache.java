@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.bundle;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.embedded.internal.folder.ProcessIdentity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +80,7 @@ final class BundleCache {
   }
 
   private boolean isComplete() {
-    return bundle.entries().parallelStream().allMatch(this::isWhole);
+    return DaemonThreads.call(() -> bundle.entries().parallelStream().allMatch(this::isWhole));
   }
 
   private void warnIfDamaged(BundleDescriptor.Entry entry) {

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.folder;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -55,7 +56,7 @@ public final class ClusterDirectory implements AutoCloseable {
     this.lock = lock;
     this.parent = parent;
     this.children = new ChildPidFile(path);
-    this.exitHook = new Thread(this::endWithJvm, "slipway-exit-" + path.getFileName());
+    this.exitHook = DaemonThreads.create("slipway-exit-" + path.getFileName(), this::endWithJvm);
   }
 
   /** Creates a temporary folder, and deletes folders of this user whose owners have ended. */

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.network;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.TimeLimit;
@@ -43,8 +44,7 @@ final class ProxyConnection {
   }
 
   static Thread start(String broker, Runnable work) {
-    Thread thread = new Thread(work, "slipway-proxy-" + broker);
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.create("slipway-proxy-" + broker, work);
     thread.start();
     return thread;
   }

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -50,8 +51,7 @@ final class ChildProtocolClient {
     this.child = child;
     this.process = process;
     this.toChild = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
-    this.listener = new Thread(this::listen, "slipway-" + child.name());
-    this.listener.setDaemon(true);
+    this.listener = DaemonThreads.create("slipway-" + child.name(), this::listen);
   }
 
   void begin() {

@@ -21,6 +21,8 @@ final class IdleJvms {
   /**
    * The threads that end a waiting JVM.
    *
+   * @param timer ends it after the wait, or on an interruption. The timer is in the caller's thread
+   *     group, which Maven's {@code exec:java} interrupts before it closes the class loader.
    * @param hook ends it before this JVM, so that its files are gone by then
    */
   private record Wait(Thread timer, Thread hook) {}
@@ -72,11 +74,13 @@ final class IdleJvms {
 
   private static void expire(WarmJvm jvm) {
     if (!Deadline.delay(LONGEST_WAIT)) {
-      return;
+      // An interrupted thread couldn't wait for the end of the JVM.
+      Thread.interrupted();
     }
     synchronized (IdleJvms.class) {
       // It may have hosted another cluster in the meantime.
-      if (!Thread.currentThread().isInterrupted()) {
+      Wait wait = IDLE.get(jvm);
+      if (wait != null && wait.timer.equals(Thread.currentThread())) {
         end(jvm);
       }
     }

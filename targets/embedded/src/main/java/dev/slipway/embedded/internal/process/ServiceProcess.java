@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
@@ -197,7 +198,7 @@ public final class ServiceProcess implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    process.destroyForcibly().onExit().join();
+    DaemonThreads.call(() -> process.destroyForcibly().onExit().join());
     folder.close();
     ports.close();
   }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.await;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -69,13 +70,7 @@ public final class BrokerProgress {
     pause = Deadline.exact(INTERVAL);
     Map<String, Pod> pods = watch.pods();
     running =
-        CompletableFuture.runAsync(
-            () -> check(pods),
-            work -> {
-              Thread thread = new Thread(work, "slipway-progress");
-              thread.setDaemon(true);
-              thread.start();
-            });
+        CompletableFuture.runAsync(() -> check(pods), DaemonThreads.executor("slipway-progress"));
   }
 
   private void check(Map<String, Pod> pods) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.listener.AddressWatch;
@@ -34,8 +35,7 @@ public final class AddressFollower implements AutoCloseable {
     this.target = target;
     this.access = access;
     this.watch = AddressWatch.open(target.client(), access.plan(), changes::release);
-    this.follower = new Thread(this::run, "slipway-follow-" + access.plan().name());
-    follower.setDaemon(true);
+    this.follower = DaemonThreads.create("slipway-follow-" + access.plan().name(), this::run);
     follower.start();
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.kubernetes.internal.stream.ByteStream;
 import dev.slipway.kubernetes.internal.stream.ProtocolException;
 import java.io.IOException;
@@ -172,9 +173,7 @@ final class ForwardedConnection {
   }
 
   private Thread thread(String direction, Runnable work) {
-    Thread thread = new Thread(work, name + "-" + direction);
-    thread.setDaemon(true);
-    return thread;
+    return DaemonThreads.create(name + "-" + direction, work);
   }
 
   static void quietly(Channel channel) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.forward;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.kubernetes.internal.stream.ByteStream;
 import dev.slipway.kubernetes.internal.stream.Dialer;
@@ -69,8 +70,7 @@ final class LocalPort implements AutoCloseable {
    * Starts to accept connections, including those that have been waiting since the port was bound.
    */
   void start(Supplier<ProxyProtocol> relays) {
-    Thread thread = new Thread(() -> accept(relays), name + "-accept");
-    thread.setDaemon(true);
+    Thread thread = DaemonThreads.create(name + "-accept", () -> accept(relays));
     thread.start();
     accepting = thread;
   }

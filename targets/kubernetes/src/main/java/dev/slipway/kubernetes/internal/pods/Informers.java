@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.pods;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
@@ -43,10 +44,12 @@ public final class Informers {
   public static void stop(Collection<SharedIndexInformer<?>> informers) {
     informers.forEach(SharedIndexInformer::stop);
     for (SharedIndexInformer<?> informer : informers) {
-      informer
-          .stopped()
-          .toCompletableFuture()
-          .orTimeout(STOP.toSeconds(), TimeUnit.SECONDS)
+      DaemonThreads.call(
+              () ->
+                  informer
+                      .stopped()
+                      .toCompletableFuture()
+                      .orTimeout(STOP.toSeconds(), TimeUnit.SECONDS))
           .exceptionally(e -> null)
           .join();
     }

@@ -11,6 +11,7 @@ import static dev.slipway.kubernetes.internal.session.LeaseFields.isRecent;
 import static dev.slipway.kubernetes.internal.session.LeaseFields.now;
 import static dev.slipway.kubernetes.internal.session.LeaseFields.split;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
@@ -254,11 +255,7 @@ public final class ClusterLease implements AutoCloseable {
     }
     renewal =
         Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "slipway-lease-" + cluster);
-              thread.setDaemon(true);
-              return thread;
-            });
+            task -> DaemonThreads.create("slipway-lease-" + cluster, task));
     // Failures are logged by the task itself.
     ScheduledFuture<?> unused =
         renewal.scheduleWithFixedDelay(

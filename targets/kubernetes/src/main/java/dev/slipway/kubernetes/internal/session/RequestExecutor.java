@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -13,7 +14,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -23,7 +23,8 @@ public final class RequestExecutor implements AutoCloseable {
   private static final int ATTEMPTS = 5;
   private static final Duration PAUSE = Duration.ofMillis(250);
 
-  private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, daemons());
+  private final ExecutorService threads =
+      Executors.newFixedThreadPool(AT_ONCE, DaemonThreads.factory("slipway-request"));
 
   /**
    * Runs all requests at the same time and returns their results in order. Transient errors are
@@ -82,15 +83,6 @@ public final class RequestExecutor implements AutoCloseable {
           List.of(),
           e);
     }
-  }
-
-  private static ThreadFactory daemons() {
-    AtomicInteger count = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, "slipway-request-" + count.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
   }
 
   @Override
