@@ -78,12 +78,6 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
-      <artifactId>slipway-quickstart</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.slipway</groupId>
       <artifactId>slipway-junit5</artifactId>
       <scope>test</scope>
     </dependency>

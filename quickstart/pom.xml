@@ -11,7 +11,7 @@
   <artifactId>slipway-quickstart</artifactId>
 
   <name>Slipway Quickstart</name>
-  <description>The main job, with nothing on its class path but what it needs; its test is in the examples, so that no test framework is resolved here.</description>
+  <description>The main job, with nothing on its class path but what it needs. .ci/test-quickstart tests it.</description>
 
   <properties>
     <automatic.module.name>dev.slipway.quickstart</automatic.module.name>

@@ -46,45 +46,61 @@ public final class Quickstart {
     }
   }
 
-  static void onEmbeddedTarget(PrintStream out) throws InterruptedException {
+  private static void onEmbeddedTarget(PrintStream out) throws InterruptedException {
     StepDurations durations = new StepDurations();
-    out.println("Starting three ZooKeeper servers and three brokers on this computer");
+    out.println("Starting three ZooKeeper servers and three brokers on this computer.");
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(SPEC)) {
-      durations.lap("deploy");
-      kafka.phases().forEach(phase -> durations.part(phase.name(), phase.took()));
+      durations.lap("start");
       use(kafka, out, durations);
     }
-    durations.lap("close");
-    out.println();
-    out.println(durations);
+    durations.lap("delete");
+    printEnd(out, durations);
   }
 
   /** Runs the demo on Kubernetes, in its own namespace that is deleted at the end. */
   public static void onKubernetes(KubernetesClient client, PrintStream out)
       throws InterruptedException {
     StepDurations durations = new StepDurations();
-    out.println("Starting three ZooKeeper servers and three brokers on the kubeconfig's cluster");
+    out.println("Starting three ZooKeeper servers and three brokers on the kubeconfig's cluster.");
     KubernetesTarget target = KubernetesTarget.of(client).progress(out::println);
     try (KubernetesDeployment kafka = target.deploy(SPEC)) {
-      durations.lap("deploy");
+      durations.lap("start");
       use(kafka, out, durations);
       kafka.deleteWithVolumes();
     }
     durations.lap("delete");
-    out.println();
-    out.println(durations);
+    printEnd(out, durations);
   }
 
   private static void use(Deployment kafka, PrintStream out, StepDurations durations)
       throws InterruptedException {
-    VerificationReport report = kafka.verify();
+    VerificationReport report = kafka.verify().orThrow();
     durations.lap("verify");
+    out.println();
     out.println(new TopologyTable(kafka.plan(), report));
 
+    out.println();
+    out.println("Writing two records to each broker, and reading them back.");
     new MessageRoundTrip(kafka.plan(), "EXTERNAL").exchange(out);
-    durations.lap("hello and world");
+    durations.lap("records");
 
     out.println();
-    out.println(report.orThrow());
+    out.println(report.toString().lines().findFirst().orElseThrow());
+    out.println(
+        "  verify() checked the quorum and the replicas, and sent a record through each listener.");
+  }
+
+  private static void printEnd(PrintStream out, StepDurations durations) {
+    out.println();
+    out.println("The cluster is deleted. Time: " + durations);
+
+    TextTable next = new TextTable();
+    next.add("Use Kafka in a JUnit test", "docs/tutorial-test.md");
+    next.add("Deploy on Kubernetes", "docs/tutorial-kubernetes.md");
+    next.add(
+        "Read this program", "quickstart/src/main/java/dev/slipway/quickstart/Quickstart.java");
+    out.println();
+    out.println("Next steps");
+    out.println(next);
   }
 }

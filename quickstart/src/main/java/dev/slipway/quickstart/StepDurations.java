@@ -1,31 +1,26 @@
 package dev.slipway.quickstart;
 
-import java.time.Duration;
+import java.util.Locale;
+import java.util.StringJoiner;
 
 /** Measures the duration of each step. */
 final class StepDurations {
-  private final StringBuilder laps = new StringBuilder("Durations\n");
+  private final StringJoiner laps = new StringJoiner(", ");
   private final long begin = System.nanoTime();
   private long last = begin;
 
   void lap(String what) {
     long now = System.nanoTime();
-    line("  " + what, Duration.ofNanos(now - last));
+    laps.add(what + " " + seconds(now - last));
     last = now;
   }
 
-  void part(String what, Duration took) {
-    line("    of which " + what, took);
-  }
-
-  private void line(String what, Duration took) {
-    laps.append(String.format("%-28s %6d ms%n", what, took.toMillis()));
+  private static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
   }
 
   @Override
   public String toString() {
-    return laps
-        + String.format(
-            "%-28s %6d ms", "  total", Duration.ofNanos(System.nanoTime() - begin).toMillis());
+    return seconds(last - begin) + " (" + laps + ")";
   }
 }

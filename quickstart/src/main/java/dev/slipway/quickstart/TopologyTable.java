@@ -8,8 +8,6 @@ import dev.slipway.core.probe.VerificationReport;
 
 /** A table of a cluster's nodes with their observed roles and planned addresses. */
 final class TopologyTable {
-  private static final String ROW = "  %-18s  %-10s  %-22s  %s%n";
-
   private final ClusterPlan plan;
   private final VerificationReport report;
 
@@ -20,21 +18,19 @@ final class TopologyTable {
 
   @Override
   public String toString() {
-    StringBuilder table = new StringBuilder();
-    table.append(String.format(ROW, "node", "role", "internal address", "external address"));
+    TextTable table = new TextTable();
+    table.add("NODE", "ROLE", "INTERNAL ADDRESS", "EXTERNAL ADDRESS");
     for (ServerPlan server : plan.servers()) {
       String role = seen("role", server.name());
-      table.append(String.format(ROW, server.name(), role, server.client(), "-"));
+      table.add(server.name(), role, server.client(), "-");
     }
     String controller = seen("controller", "kafka");
     for (BrokerPlan broker : plan.brokers()) {
-      table.append(
-          String.format(
-              ROW,
-              broker.name(),
-              controller.equals("broker " + broker.id()) ? "controller" : "broker",
-              broker.listener("CLIENT").advertised(),
-              broker.listener("EXTERNAL").advertised()));
+      table.add(
+          broker.name(),
+          controller.equals("broker " + broker.id()) ? "broker, controller" : "broker",
+          broker.listener("CLIENT").advertised(),
+          broker.listener("EXTERNAL").advertised());
     }
     return table.toString();
   }

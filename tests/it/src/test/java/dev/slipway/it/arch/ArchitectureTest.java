@@ -266,6 +266,8 @@ class ArchitectureTest {
     assertThat("  + \"fix: see docs/k3s.md\"").containsPattern(reference);
     assertThat(Codebase.sources())
         .isNotEmpty()
+        // The quickstart runs in a checkout.
+        .filteredOn(source -> !source.className().startsWith("dev.slipway.quickstart."))
         .filteredOn(source -> reference.matcher(source.text()).find())
         .extracting(Codebase.Source::className)
         .isEmpty();
