@@ -14,6 +14,7 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.target.Deployment;
+import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.testing.Permissions;
 import dev.slipway.testing.Until;
 import java.io.IOException;
@@ -35,23 +36,31 @@ public final class SecuredClusters {
   private SecuredClusters() {}
 
   public static ClusterSpec withEachListener(String name) {
-    return cluster(name)
-        .kraft()
+    return cluster(withoutTokens(cluster(name).kraft(), "4.3.1"))
+        .allow(CHECKOUT)
+        .secured(
+            security ->
+                security.user(
+                    "checkout", user -> user.serviceAccount(CHECKOUT).produce("payments")))
+        .build();
+  }
+
+  /** Returns a cluster without tokens of ServiceAccounts, which need Kafka 4.1. */
+  public static ClusterSpec withoutTokens(NeedsKafka quorum, String version) {
+    return quorum
         .kafka(
             kafka ->
-                kafka.brokers(3).version("4.3.1").topic("payments").topic("news").topic("salaries"))
+                kafka.brokers(3).version(version).topic("payments").topic("news").topic("salaries"))
         .expose("mtls", nodePortPerBroker())
         .expose("scram", nodePortPerBroker())
         .expose("tls", nodePortPerBroker())
         .expose("plain", nodePortPerBroker())
-        .allow(CHECKOUT)
         .secured(
             security ->
                 security
                     .listener("scram", Authentication.SCRAM_SHA_512)
                     .listener("tls", Authentication.NONE)
                     .plaintext("plain", "old clients")
-                    .user("checkout", user -> user.serviceAccount(CHECKOUT).produce("payments"))
                     .user(
                         "billing",
                         user -> user.produce("payments").producerByteRate(new DataSize(1 << 20)))
@@ -65,6 +74,13 @@ public final class SecuredClusters {
         .filteredOn(result -> result.probe().equals("authentication"))
         .hasSize(6 * 3 + 3);
     Permissions.assertWritesOnly("payments", kafka.clientSettings("checkout"));
+    assertThatThrownBy(() -> kafka.clientSettingsAs("checkout", "mtls"))
+        .hasMessage(
+            "listener: mtls (expected: one that accepts the credentials of checkout: [client])");
+    assertListenersWithoutTokensAreSecured(kafka);
+  }
+
+  public static void assertListenersWithoutTokensAreSecured(Deployment kafka) throws Exception {
     Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "mtls"));
     Permissions.assertWritesOnly("payments", kafka.clientSettingsAs("billing", "scram"));
     Permissions.assertWritesOnly("news", kafka.clientSettingsAs("public", "tls"));
@@ -79,9 +95,6 @@ public final class SecuredClusters {
     Map<String, Object> wrongPassword = kafka.clientSettingsAs("billing", "scram");
     wrongPassword.put("sasl.jaas.config", Credentials.jaasConfig("billing", "wrong"));
     assertRefused(wrongPassword, SaslAuthenticationException.class);
-    assertThatThrownBy(() -> kafka.clientSettingsAs("checkout", "mtls"))
-        .hasMessage(
-            "listener: mtls (expected: one that accepts the credentials of checkout: [client])");
     assertThat(Permissions.quotas(kafka.clientSettings()))
         .containsExactly(Map.of("producer_byte_rate", 1_048_576.0));
   }

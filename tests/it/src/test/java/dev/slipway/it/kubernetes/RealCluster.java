@@ -33,11 +33,12 @@ final class RealCluster implements AfterEachCallback, AutoCloseable {
   private final KubernetesClient client;
 
   private RealCluster(KubernetesClientBuilder builder) {
-    this.client =
-        builder
-            .withHttpClientBuilderConsumer(
-                http -> http.addOrReplaceInterceptor("count", new Counter()))
-            .build();
+    this.client = countRequests(builder).build();
+  }
+
+  private KubernetesClientBuilder countRequests(KubernetesClientBuilder builder) {
+    return builder.withHttpClientBuilderConsumer(
+        http -> http.addOrReplaceInterceptor("count", new Counter()));
   }
 
   /** Connects to the cluster, or throws if there is none. */
@@ -62,7 +63,7 @@ final class RealCluster implements AfterEachCallback, AutoCloseable {
   /** Returns a client with only the permissions of this token. */
   KubernetesClient clientWithToken(String token) {
     Config own = client.getConfiguration();
-    return new KubernetesClientBuilder()
+    return countRequests(new KubernetesClientBuilder())
         .withConfig(
             new ConfigBuilder(Config.empty())
                 .withMasterUrl(own.getMasterUrl())
