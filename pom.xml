@@ -83,13 +83,11 @@
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
     <spring-kafka.version>3.3.10</spring-kafka.version>
+    <surefire.version>3.5.4</surefire.version>
 
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <nullaway.version>0.12.12</nullaway.version>
-
-    <!-- InvalidBlockTag refuses the tag @hidden of types. The compiler checks the tags of javadoc, too. -->
-    <error-prone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.slipway -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</error-prone.plugin>
 
     <skipChecks>false</skipChecks>
     <maven.test.skip>false</maven.test.skip>
@@ -105,6 +103,8 @@
     <tests.cache>${maven.multiModuleProjectDirectory}/targets/embedded/target/cache</tests.cache>
     <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. docs/CONTRIBUTING.md lists them. -->
     <groups>none()</groups>
+    <!-- The output of each test class goes to a file in target/surefire-reports. Failures are still printed. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <shared.notice>NOTICE</shared.notice>
     <!-- Those whose tests start servers set more: much of their time is waiting. -->
     <surefire.forks>1</surefire.forks>
@@ -390,11 +390,8 @@
               <!-- All but "missing", which requires @return and @param even if the first sentence describes them. -->
               <arg>-Xdoclint:all,-missing</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
               <!-- JEP 280: each concatenation is otherwise linked when it first runs, by a millisecond in a JVM that tests have just started. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${error-prone.plugin}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -406,16 +403,6 @@
                 <groupId>org.openjdk.jmh</groupId>
                 <artifactId>jmh-generator-annprocess</artifactId>
                 <version>${jmh.version}</version>
-              </path>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
               </path>
             </annotationProcessorPaths>
           </configuration>
@@ -442,8 +429,8 @@
                   <!-- A misspelled tag would run no test, and the build would succeed. -->
                   <requireProperty>
                     <property>groups</property>
-                    <regex>(?=.*(none|any|thorough|cluster|mesh|docker|strimzi))(none\(\)|any\(\)|thorough|cluster|mesh|beside-mesh|docker|strimzi|part-[a-z]+|repeat|soak|[,|&amp;!() ])+</regex>
-                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, cluster, mesh, docker and strimzi; repeat and soak may follow after a comma); see docs/CONTRIBUTING.md</regexMessage>
+                    <regex>(?=.*(none|any|thorough|api-server|cluster|mesh|docker|strimzi))(none\(\)|any\(\)|thorough|api-server|cluster|mesh|docker|strimzi|repeat|soak|[,|&amp;!() ])+</regex>
+                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, api-server, cluster, mesh, docker and strimzi; repeat and soak may follow after a comma); see docs/CONTRIBUTING.md</regexMessage>
                   </requireProperty>
                   <dependencyConvergence/>
                   <banDuplicatePomDependencyVersions/>
@@ -484,6 +471,17 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
           <executions>
+            <!-- PartsTest discovers the tests of each module with this class path. -->
+            <execution>
+              <id>test-class-path</id>
+              <phase>${phase.test-compile}</phase>
+              <goals>
+                <goal>build-classpath</goal>
+              </goals>
+              <configuration>
+                <outputFile>${project.build.directory}/test-class-path</outputFile>
+              </configuration>
+            </execution>
             <execution>
               <id>declared-is-used</id>
               <phase>${phase.analysis}</phase>
@@ -509,7 +507,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <executions>
             <execution>
               <id>default-test</id>
@@ -640,15 +638,47 @@
 
   <profiles>
     <profile>
-      <!-- IntelliJ IDEA sets this property when it imports the project. Its compiler lacks the options of .mvn/jvm.config, which Error Prone needs. -->
-      <id>idea</id>
+      <!-- Error Prone and NullAway, for main code and tests. They make the compiler six times slower. .ci/run activates this profile. -->
+      <id>lint</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <!-- InvalidBlockTag refuses the tag @hidden of types. The compiler checks the tags of javadoc, too. -->
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.slipway -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.children="append">
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- No version of the formatter runs on both JDK 17 and JDK 25. -->
+      <id>jdk25</id>
       <activation>
-        <property>
-          <name>idea.maven.embedder.version</name>
-        </property>
+        <jdk>[25,)</jdk>
       </activation>
       <properties>
-        <error-prone.plugin>-Xlint:none</error-prone.plugin>
+        <google-java-format.version>1.30.0</google-java-format.version>
       </properties>
     </profile>
     <profile>

@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "0 3 * * 1"
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -17,9 +20,9 @@ jobs:
         java: [17]
         include:
           - os: ubuntu-latest
+            java: 21
+          - os: ubuntu-latest
             java: 25
-            # The formatter that runs on JDK 17 doesn't run on 25.
-            options: -DskipChecks
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -29,16 +32,27 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B -ntp verify ${{ matrix.options }}
+      - run: mvn -B -ntp verify
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
           name: reports-${{ matrix.os }}-${{ matrix.java }}
           path: "**/target/surefire-reports"
 
-  cluster:
+  # Parts of .ci/run, which installs the API server and the definitions of Strimzi and of the Gateway API.
+  parts:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # A change runs the plain parts. The weekly run and a run by hand have Istio and the exposures.
+        part: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
+          && '["readme", "thorough", "api-server", "journeys"]' || '["exposures", "mesh"]') }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
+    env:
+      NEEDS_CLUSTER: ${{ contains(fromJSON('["journeys", "exposures", "mesh"]'), matrix.part) }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -46,22 +60,31 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - uses: actions/setup-go@v6
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - if: env.NEEDS_CLUSTER == 'true'
+        uses: actions/setup-go@v6
         with:
           go-version: stable
           cache: false
       - name: Create a kind cluster
+        if: env.NEEDS_CLUSTER == 'true'
         run: |
-          go install sigs.k8s.io/kind@v0.30.0
+          go install sigs.k8s.io/kind@v0.32.0
           .ci/kind "$RUNNER_TEMP/kubeconfig"
           echo "SLIPWAY_TEST_KUBECONFIG=$RUNNER_TEMP/kubeconfig" >>"$GITHUB_ENV"
-      - name: Install an API server for the tests without pods
+      - name: Install istioctl
+        if: matrix.part == 'mesh'
+        shell: bash
+        env:
+          GH_TOKEN: ${{ github.token }}
         run: |
-          go install sigs.k8s.io/controller-runtime/tools/setup-envtest@release-0.22
-          echo "SLIPWAY_API_SERVER=$(setup-envtest use -p path)" >>"$GITHUB_ENV"
-      - run: .ci/run cluster
+          gh release download 1.31.0 --repo istio/istio --pattern 'istioctl-*-linux-amd64.tar.gz' --output - | tar -xz -C "$RUNNER_TEMP"
+          echo "ISTIOCTL=$RUNNER_TEMP/istioctl" >>"$GITHUB_ENV"
+      - run: .ci/run ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports-cluster
+          name: reports-${{ matrix.part }}
           path: "**/target/surefire-reports"

@@ -103,7 +103,8 @@
               <arguments>
                 <argument>${tests.cache}/slipway/servers</argument>
               </arguments>
-              <classpathScope>runtime</classpathScope>
+              <!-- It has a provider for SLF4J, which would warn without one. -->
+              <classpathScope>test</classpathScope>
               <skip>${skipTests}</skip>
             </configuration>
           </execution>

@@ -25,6 +25,8 @@
          the probes of their clusters need most of the processor time. Classes that affect others
          have @Isolated. The longest classes have @Order, so that none runs alone at the end. -->
     <tests.parallelism>3</tests.parallelism>
+    <!-- The tests of the execution on-kubernetes. Those with the tag hosts-file need the names in that file. -->
+    <tests.on-kubernetes>(api-server | cluster | mesh) &amp; !hosts-file</tests.on-kubernetes>
   </properties>
 
   <dependencies>
@@ -340,6 +342,39 @@
       <artifactId>slipway-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.maven.surefire</groupId>
+      <artifactId>surefire-api</artifactId>
+      <version>${surefire.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Maven has to build these two first, since the tests of the architecture and of the parts read their classes. -->
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-quickstart</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-consumers</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -368,6 +403,8 @@
                 <dependency>dev.slipway:slipway-tls</dependency>
                 <dependency>dev.slipway:slipway-page</dependency>
                 <!-- Read by the tests of the architecture and of the API. -->
+                <dependency>dev.slipway:slipway-quickstart</dependency>
+                <dependency>dev.slipway:slipway-consumers</dependency>
                 <dependency>dev.slipway:slipway-k3s</dependency>
                 <dependency>dev.slipway:slipway-connect</dependency>
                 <dependency>dev.slipway:slipway-schema-registry</dependency>
@@ -409,8 +446,11 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <!-- Tests on Kubernetes with the tag hosts-file need the names in that file. -->
-              <excludedGroups>cluster &amp; !hosts-file,mesh</excludedGroups>
+              <excludedGroups>${tests.on-kubernetes}</excludedGroups>
+              <properties>
+                <!-- Without it, JUnit logs a notice for each class with @Order. -->
+                <configurationParameters>junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation</configurationParameters>
+              </properties>
             </configuration>
           </execution>
           <!-- The tests on Kubernetes run in threads of one JVM, and resolve host names. -->
@@ -420,7 +460,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <excludedGroups>!cluster &amp; !mesh,hosts-file</excludedGroups>
+              <excludedGroups>!(${tests.on-kubernetes})</excludedGroups>
               <forkCount>1</forkCount>
               <!-- This JVM runs long enough for the second compiler. By default, the JDK keeps 20,480 TLS sessions, one for each forwarded connection. -->
               <argLine>-XX:+UseSerialGC -Xmn512m -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>

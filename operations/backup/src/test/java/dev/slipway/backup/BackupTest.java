@@ -53,7 +53,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("thorough")
-@Tag("part-data")
 class BackupTest {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 

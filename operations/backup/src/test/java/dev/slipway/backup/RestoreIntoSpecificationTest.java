@@ -46,7 +46,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests restores into clusters whose specification has topics and users. */
 @Tag("thorough")
-@Tag("part-data")
 class RestoreIntoSpecificationTest {
 
   private static final Map<String, Map<String, String>> TOPICS =

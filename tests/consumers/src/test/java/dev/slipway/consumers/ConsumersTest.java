@@ -13,6 +13,7 @@ class ConsumersTest {
   private static final String ORDER_SERVICE = "order-service";
 
   @Test
+  @Tag("thorough")
   @ResourceLock(ORDER_SERVICE)
   void runsApplicationTests() throws Exception {
     new ConsumerProject(ORDER_SERVICE).test();
@@ -42,7 +43,6 @@ class ConsumersTest {
 
   @Repeat
   @Tag("thorough")
-  @Tag("part-consumers")
   @ParameterizedTest
   @ValueSource(
       strings = {

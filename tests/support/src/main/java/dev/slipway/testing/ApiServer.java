@@ -1,7 +1,6 @@
 package dev.slipway.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * A real API server with a real etcd that runs no pods. The program {@code kube-apiserver} is in
  * the folder of the environment variable {@value #FOLDER}, and {@code etcd} there or on the {@code
- * PATH}. Without the variable, tests that need an API server are skipped.
+ * PATH}.
  */
 final class ApiServer implements AutoCloseable {
   /** The environment variable with the folder. */
@@ -49,7 +48,14 @@ final class ApiServer implements AutoCloseable {
   /** Starts an API server with a temporary data folder. Two at once would choose the same ports. */
   static synchronized ApiServer start() throws Exception {
     String folder = System.getenv(FOLDER);
-    assumeTrue(folder != null, FOLDER + " names no folder with etcd and kube-apiserver");
+    if (folder == null) {
+      throw new IllegalStateException(
+          "The environment variable "
+              + FOLDER
+              + " is not set.\n"
+              + "  fix: set it to a folder with kube-apiserver and etcd, such as the output of"
+              + " '.ci/install api-server'");
+    }
     Path programs = Path.of(folder);
     Path data = Files.createTempDirectory("api-server-");
     int[] ports = ports();

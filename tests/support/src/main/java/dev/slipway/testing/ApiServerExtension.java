@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
  * Provides the {@link ApiServer} that all test classes of a run share. It has to be registered by a
- * static field. Each class uses object names of its own.
+ * static field, and the class needs the tag {@code api-server}. Each class uses object names of its
+ * own.
  */
 public final class ApiServerExtension implements BeforeAllCallback, AfterAllCallback {
   private final Object key;

@@ -15,13 +15,18 @@ public final class Modules {
 
   /** Returns the folders of all modules outside {@code tests}, sorted. */
   public static List<Path> product() {
+    Path tests = root(Path.of("")).resolve("tests");
+    return all().stream().filter(module -> !module.startsWith(tests)).toList();
+  }
+
+  /** Returns the folders of all modules, sorted. */
+  public static List<Path> all() {
     Path root = root(Path.of(""));
     try {
       return MODULE
           .matcher(Files.readString(root.resolve("pom.xml")))
           .results()
           .map(found -> root.resolve(found.group(1)))
-          .filter(module -> !module.startsWith(root.resolve("tests")))
           .sorted()
           .toList();
     } catch (IOException e) {

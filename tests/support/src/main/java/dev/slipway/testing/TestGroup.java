@@ -21,7 +21,7 @@ public enum TestGroup {
   }
 
   /** Checks whether a tag expression has the word of this group, without a negation before it. */
-  boolean isIn(String groups) {
+  public boolean isIn(String groups) {
     String word = "(?<![\\w!-])" + name().toLowerCase(Locale.ROOT) + "(?![\\w-])";
     return Pattern.compile(word).matcher(groups.replaceAll("!\\s+", "!")).find()
         || (this == REPEAT && SOAK.isIn(groups));

@@ -13,7 +13,7 @@ class TestGroupTest {
         "none(); false",
         "thorough; false",
         "thorough,repeat; true",
-        "cluster & !beside-mesh, repeat; true",
+        "cluster & !mesh, repeat; true",
         "thorough,soak; true",
         "cluster & ! repeat; false",
         "repeated; false"

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests starts, migrations, backups and restores while partitions move or topics are deleted. */
 @Tag("thorough")
-@Tag("part-data")
 class ClusterInUseTest {
   private static final TopicPartition MOVING = new TopicPartition("moving", 0);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that data in a folder of the user outlives its cluster, and that one cluster at a time uses
  * it.
  */
-@Tag("part-data")
+@Tag("thorough")
 class DataFolderTest {
   private final Path temp;
 
@@ -62,7 +62,6 @@ class DataFolderTest {
     assertThat(temp.resolve("new/data/program-broker-0/node.log")).isNotEmptyFile();
   }
 
-  @Tag("thorough")
   @Test
   @Repeat
   void reusesDataOfKilledProgram() throws Exception {
@@ -88,7 +87,6 @@ class DataFolderTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void refusesFolderOfAnotherCluster() throws Exception {
     EmbeddedTarget target = EmbeddedTarget.create().dataIn(temp);
@@ -114,7 +112,6 @@ class DataFolderTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void acceptsFolderAfterFailedStart() throws Exception {
     Path note = Files.writeString(temp.resolve("note"), "mine");
@@ -135,7 +132,6 @@ class DataFolderTest {
   }
 
   @Test
-  @Tag("thorough")
   void upgradesFeaturesOfExistingData() throws Exception {
     ClusterSpec older =
         cluster("older").kraft().kafka(kafka -> kafka.brokers(1).version("3.9.2")).build();
@@ -169,7 +165,6 @@ class DataFolderTest {
    * Tests the changes that a cluster on Kubernetes goes through, with the cluster stopped during
    * each change.
    */
-  @Tag("thorough")
   @Test
   @Repeat
   void scalesUpgradesAndRestoresCluster(@TempDir Path backup) throws Exception {
@@ -220,7 +215,6 @@ class DataFolderTest {
    * the metadata, where it takes precedence over configuration files.
    */
   @Repeat
-  @Tag("thorough")
   @Test
   void updatesMinInsyncReplicasAfterAddingBrokers() throws Exception {
     EmbeddedTarget target = EmbeddedTarget.create().dataIn(temp.resolve("minimum"));

@@ -53,7 +53,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the migration of data folders from ZooKeeper to KRaft. */
 @Tag("thorough")
-@Tag("part-data")
 class KraftMigrationTest {
   private static final ClusterSpec ZOOKEEPER = cluster("moving").zookeeper(1).kafka(2).build();
   private static final ClusterSpec KRAFT = cluster(ZOOKEEPER).kraft(1).build();

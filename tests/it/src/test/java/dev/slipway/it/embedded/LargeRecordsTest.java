@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * reported as running.
  */
 @Tag("thorough")
-@Tag("part-data")
 @Repeat
 class LargeRecordsTest {
   private static final int MEBIBYTE = 1 << 20;

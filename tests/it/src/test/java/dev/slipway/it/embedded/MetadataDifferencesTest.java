@@ -60,7 +60,6 @@ import org.junit.jupiter.api.io.TempDir;
  * them.
  */
 @Tag("thorough")
-@Tag("part-data")
 @Repeat
 class MetadataDifferencesTest {
   private static final ClusterSpec ZOOKEEPER =

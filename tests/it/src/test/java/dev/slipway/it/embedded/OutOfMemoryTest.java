@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a running cluster reports that it has run out of memory. */
+@Tag("thorough")
 class OutOfMemoryTest {
 
   private static final EmbeddedTarget TARGET = EmbeddedTarget.create();
@@ -88,7 +89,6 @@ class OutOfMemoryTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void forgetsFailureAfterRestart() throws Exception {
     try (EmbeddedDeployment kafka = withSmallBroker(cluster().kraft()).deployTo(TARGET)) {
@@ -105,7 +105,6 @@ class OutOfMemoryTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void reportsReusedCluster() throws Exception {
     try (EmbeddedDeployment kafka =
@@ -115,7 +114,6 @@ class OutOfMemoryTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   @EnabledForJreRange(maxVersion = LAST_JDK_WITH_LIMIT)
   void reportsDirectMemoryWithLimitAndFix() throws Exception {
@@ -127,7 +125,6 @@ class OutOfMemoryTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void endsJvmThatOnlyCollectsGarbage(@TempDir Path temp) throws Exception {
     try (EmbeddedDeployment kafka = withSmallBroker(cluster().kraft()).deployTo(TARGET)) {

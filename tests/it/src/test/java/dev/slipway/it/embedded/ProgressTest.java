@@ -11,9 +11,11 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the log describes the progress to users, and contains nothing else. */
+@Tag("thorough")
 class ProgressTest {
   @Test
   void logsStartAndEnd() {

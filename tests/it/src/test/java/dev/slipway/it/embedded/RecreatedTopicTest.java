@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a topic doesn't get the settings of a deleted one of the same name. */
 @Tag("thorough")
-@Tag("part-data")
 class RecreatedTopicTest {
   private final EmbeddedTarget target = EmbeddedTarget.create();
 

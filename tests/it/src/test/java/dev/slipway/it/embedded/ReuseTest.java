@@ -61,6 +61,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests reused clusters, which are already running when a test starts, and have no traces of
  * earlier use.
  */
+@Tag("thorough")
 class ReuseTest {
   private static final int RUNS = TestGroup.SOAK.isSelected() ? 200 : 60;
   private static final EmbeddedTarget REUSED = EmbeddedTarget.create().reused();
@@ -101,7 +102,6 @@ class ReuseTest {
 
   @Test
   @Repeat
-  @Tag("thorough")
   void removesDataOfEarlierRunWithKafka4() throws Exception {
     spec =
         cluster(name)
@@ -116,7 +116,6 @@ class ReuseTest {
    * group.
    */
   @Test
-  @Tag("thorough")
   @Repeat
   void removesKafkaStreamsGroups() throws Exception {
     spec =
@@ -160,7 +159,6 @@ class ReuseTest {
    * hasn't timed out yet.
    */
   @Test
-  @Tag("thorough")
   @Repeat
   void removesDataOfKilledRun() throws Exception {
     Path folder;
@@ -183,7 +181,6 @@ class ReuseTest {
    */
   @Test
   @Repeat
-  @Tag("thorough")
   void removesDataOfClientsLeftOpen() throws Exception {
     EmbeddedDeployment run = deploy(spec);
     String bootstrap = run.bootstrapServers();
@@ -210,7 +207,6 @@ class ReuseTest {
    * belongs to a single run.
    */
   @Test
-  @Tag("thorough")
   @Repeat
   void startsUnsharedClusterIfPathIsTooLong(@TempDir Path temp) throws Exception {
     Path deep = Files.createDirectories(temp.resolve("d".repeat(100)));
@@ -223,7 +219,6 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void survivesInterruptedThread() throws Exception {
     try (EmbeddedDeployment kafka = deploy(spec)) {
@@ -266,19 +261,7 @@ class ReuseTest {
    */
   @Test
   @Repeat
-  @Tag("thorough")
   void startsWhileOtherClustersEnd() throws Exception {
-    deployAndDeleteConcurrently(2);
-  }
-
-  @Test
-  @Repeat
-  @Tag("thorough")
-  void startsOftenWhileOtherClustersEnd() throws Exception {
-    deployAndDeleteConcurrently(5);
-  }
-
-  private static void deployAndDeleteConcurrently(int times) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
       for (Future<?> done :
@@ -287,7 +270,7 @@ class ReuseTest {
                   2,
                   () -> {
                     ClusterSpec own = cluster("goes-" + UUID.randomUUID()).kraft().kafka(1).build();
-                    for (int run = 0; run < times; run++) {
+                    for (int run = 0; run < 5; run++) {
                       REUSED.deploy(own).delete();
                     }
                     return null;
@@ -323,14 +306,12 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   void sharesClusterBetweenJvms() throws Exception {
     assertSharedBetweenJvms(4);
   }
 
   @Test
   @Repeat
-  @Tag("thorough")
   void sharesClusterBetweenTwentyJvms() throws Exception {
     assertSharedBetweenJvms(20);
   }
@@ -357,7 +338,6 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void startsAfterKilledLaunch() throws Exception {
     spec = ReuseProgram.spec(name);
@@ -374,7 +354,6 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   void replacesClusterWithChangedSettings() throws Exception {
     Path folder;
     try (EmbeddedDeployment kafka = deploy(spec);
@@ -429,7 +408,6 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void stopsNodesOnlyWithoutOtherRuns() throws Exception {
     Path folder;
@@ -458,7 +436,6 @@ class ReuseTest {
 
   @Test
   @Repeat
-  @Tag("thorough")
   void replacesUnresponsiveCluster() throws Exception {
     Path folder;
     try (EmbeddedDeployment kafka = deploy(spec)) {
@@ -474,7 +451,6 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void replacesCrashedCluster() throws Exception {
     EmbeddedDeployment before = deploy(spec);
@@ -489,7 +465,6 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void endsWhenIdleOrWithoutSocket() throws Exception {
     Path folder;
@@ -513,7 +488,6 @@ class ReuseTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void keepsFilesForInspection() throws Exception {
     EmbeddedDeployment kafka = deploy(spec);
@@ -563,7 +537,6 @@ class ReuseTest {
   /** Tests that topics, files, memory and connections don't accumulate over many runs. */
   @Test
   @Repeat
-  @Tag("thorough")
   void leaksNothingOverManyRuns() throws Exception {
     spec =
         cluster(name)

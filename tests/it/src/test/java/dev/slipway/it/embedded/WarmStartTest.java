@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clusters that follow each other in one child JVM. Other tests would take its place. */
 @Isolated
+@Tag("thorough")
 class WarmStartTest {
   private static final EmbeddedTarget TARGET = EmbeddedTarget.create();
 
@@ -97,7 +98,6 @@ class WarmStartTest {
   /** Each cluster has its own topic, since Kafka keeps metrics by the names of topics. */
   @ParameterizedTest
   @CsvSource({"KRaft,100", "ZooKeeper,12", "4.3,12", "secured,12"})
-  @Tag("thorough")
   @Repeat
   void keepsHeapFlat(String kind, int clusters) throws Exception {
     Sentence spec =
@@ -153,7 +153,6 @@ class WarmStartTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ZooKeeper", "KRaft", "4.3"})
-  @Tag("thorough")
   @Repeat
   void keepsNoEarlierRunsOfRestartedBroker(String kind) throws Exception {
     try (EmbeddedDeployment kafka =
@@ -171,7 +170,6 @@ class WarmStartTest {
   }
 
   @Test
-  @Tag("thorough")
   void replacesJvmOnlyIfHeapStaysFull(@TempDir Path temp) throws Exception {
     Sentence spec =
         cluster()
@@ -191,7 +189,6 @@ class WarmStartTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void takesOtherJvmIfItMust() throws Exception {
     ProcessHandle jvm;
@@ -221,7 +218,6 @@ class WarmStartTest {
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void endsJvmOfPausedOrKilledNode() throws Exception {
     ProcessHandle paused;

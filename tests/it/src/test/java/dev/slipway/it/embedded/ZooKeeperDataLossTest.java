@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * order is tested, and all of them with the group {@code soak}.
  */
 @Tag("thorough")
-@Tag("part-data")
 class ZooKeeperDataLossTest {
   private EmbeddedDeployment kafka;
 

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the loss of ZooKeeper's leader while a follower forwards requests to it. */
 @Tag("thorough")
-@Tag("part-data")
 class ZooKeeperLeaderLossTest {
   @Test
   void electsAnotherLeader() throws Exception {

@@ -30,6 +30,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /**
  * Tests that suites which run at the same time have separate clusters and don't disturb each other.
  */
+@Tag("thorough")
 class SuitesTest {
   private static final Duration PROCESS_END_LIMIT = Duration.ofMinutes(3);
   private static final Set<String> ADDRESSES = ConcurrentHashMap.newKeySet();
@@ -39,7 +40,6 @@ class SuitesTest {
     ADDRESSES.clear();
   }
 
-  @Tag("thorough")
   @Test
   void runsTwoSuitesInParallel() throws Exception {
     runInParallel(2);

@@ -14,10 +14,12 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests injected clients that connect as users of a secured cluster. */
+@Tag("thorough")
 class UserInjectionTest {
   @RegisterExtension
   static final ClusterExtension CLUSTER =

@@ -52,7 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes one cluster through failures between Slipway and Kubernetes, while a client writes. */
 @Tag("cluster")
-@Tag("part-failures")
 @Order(1)
 class BadDaysClusterTest {
   private static final String NAME = "bad-days";

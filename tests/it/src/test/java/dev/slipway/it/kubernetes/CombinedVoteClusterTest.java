@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests with combined nodes what {@link BadDaysClusterTest} shows for a dedicated controller. */
 @Tag("cluster")
-@Tag("part-failures")
 @Repeat
 class CombinedVoteClusterTest {
   private static final String NAME = "combined-vote";

@@ -40,7 +40,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * tools that change its objects.
  */
 @Tag("cluster")
-@Tag("part-changes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConcurrentDeploymentsClusterTest {

@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * is tested, and all of them with the group {@code soak}.
  */
 @Tag("thorough")
-@Tag("part-data")
 @Repeat
 class ControllerDataLossTest {
   private static final String BROKER = "loss-broker-0";

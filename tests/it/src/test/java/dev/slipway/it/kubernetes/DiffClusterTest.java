@@ -47,7 +47,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * and no others, for random changes of a specification.
  */
 @Tag("cluster")
-@Tag("part-changes")
 class DiffClusterTest {
   private static final String NAME = "listed";
   private static final String ALONE = "alone";

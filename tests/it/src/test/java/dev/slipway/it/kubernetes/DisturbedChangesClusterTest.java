@@ -36,7 +36,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * broker that lags, and addresses that come late.
  */
 @Tag("cluster")
-@Tag("part-changes")
 @Order(1)
 class DisturbedChangesClusterTest {
   private static final String NAME = "disturbed";

@@ -45,7 +45,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * brokers.
  */
 @Tag("cluster")
-@Tag("part-exposures")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Repeat

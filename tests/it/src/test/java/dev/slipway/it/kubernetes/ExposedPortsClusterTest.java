@@ -36,8 +36,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Prometheus.
  */
 @Tag("cluster")
-@Tag("part-exposures")
-@Tag("beside-mesh")
 class ExposedPortsClusterTest {
   private static final String NAME = "entrances";
   private static final String LOGIN = "jmx-login";

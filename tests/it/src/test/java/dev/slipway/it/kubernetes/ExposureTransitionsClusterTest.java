@@ -49,7 +49,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * covers every ordered pair.
  */
 @Tag("cluster")
-@Tag("part-exposures")
 class ExposureTransitionsClusterTest {
   private static final List<ConfigResource> BROKER_CONFIGS =
       List.of(

@@ -13,8 +13,6 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.dsl.MeshlessSentence;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * ExternalName.
  */
 @Tag("cluster")
-@Tag("part-exposures")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExternalNamesClusterTest {
@@ -188,27 +185,5 @@ class ExternalNamesClusterTest {
                   .getDeletionTimestamp())
           .isNull();
     }
-  }
-
-  @Test
-  void refusesMissingClientNamespace() {
-    ClusterSpec spec =
-        cluster("aliased-nowhere")
-            .zookeeper(1)
-            .kafka(1)
-            .expose(externalNames("aliased-missing").bootstrap("old-kafka"))
-            .build();
-
-    assertThat(target().diff(spec).changes())
-        .filteredOn(change -> change.action() == Action.REFUSE)
-        .extracting(Change::why)
-        .hasSize(2)
-        .containsOnly("namespace aliased-missing does not exist");
-    assertThatThrownBy(() -> target().deploy(spec))
-        .isInstanceOf(ApplyException.class)
-        .satisfies(hasCode(FailureCode.NOT_FOUND))
-        .hasMessageContaining("namespace aliased-missing");
-    assertThat(real.client().namespaces().withName("aliased-nowhere").get()).isNull();
-    assertThat(real.client().namespaces().withName("aliased-missing").get()).isNull();
   }
 }

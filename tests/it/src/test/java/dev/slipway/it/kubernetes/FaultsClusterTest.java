@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the error of a failed deployment names the node, the condition and the cause. */
 @Tag("cluster")
-@Tag("part-failures")
 class FaultsClusterTest {
 
   private final List<Progress> progress = new CopyOnWriteArrayList<>();

@@ -26,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * writes records.
  */
 @Tag("cluster")
-@Tag("part-changes")
-@Tag("beside-mesh")
 class KilledChangesClusterTest {
   private static final int SEEDS =
       TestGroup.SOAK.isSelected() ? 30 : TestGroup.REPEAT.isSelected() ? 3 : 1;

@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the migration of running clusters from ZooKeeper to KRaft, while a client writes. */
 @Tag("cluster")
-@Tag("part-migrations")
 @Order(1)
 @Repeat
 class KraftMigrationClusterTest {

@@ -51,7 +51,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * address. {@link ExposureTransitionsClusterTest} tests these exposures with pods that don't move.
  */
 @Tag("cluster")
-@Tag("part-exposures")
 @Repeat
 @Isolated("cordons Kubernetes nodes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

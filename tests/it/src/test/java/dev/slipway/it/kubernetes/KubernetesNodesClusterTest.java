@@ -29,7 +29,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * never use them.
  */
 @Tag("cluster")
-@Tag("part-exposures")
 @Isolated("adds Kubernetes nodes")
 @Repeat
 class KubernetesNodesClusterTest {

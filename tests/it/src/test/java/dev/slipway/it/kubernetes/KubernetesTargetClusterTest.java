@@ -36,7 +36,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("cluster")
-@Tag("part-changes")
 class KubernetesTargetClusterTest {
   private static final String TOPIC = "orders";
   private static final int PARTITIONS = 6;

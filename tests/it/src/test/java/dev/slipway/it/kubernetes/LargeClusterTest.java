@@ -24,7 +24,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests thousands of topics and hundreds of users, with a small heap for the caller. */
 @Tag("cluster")
-@Tag("part-production")
 @Isolated
 class LargeClusterTest {
   private static final String NAME = "large";

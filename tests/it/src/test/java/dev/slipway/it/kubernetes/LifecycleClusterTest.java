@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * cover its parts.
  */
 @Tag("cluster")
-@Tag("part-changes")
 @Repeat
 class LifecycleClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();

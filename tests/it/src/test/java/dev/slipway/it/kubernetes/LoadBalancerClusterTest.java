@@ -40,7 +40,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * the brokers keep running.
  */
 @Tag("cluster")
-@Tag("part-exposures")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Repeat

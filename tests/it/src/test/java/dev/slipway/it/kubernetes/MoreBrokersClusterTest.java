@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the topics of applications after brokers were added to the cluster. */
 @Tag("cluster")
-@Tag("part-changes")
 class MoreBrokersClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 

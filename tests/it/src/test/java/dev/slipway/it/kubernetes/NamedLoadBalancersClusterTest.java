@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests DNS names of load balancers. The hosts file of the tests has those in named.test. */
 @Tag("cluster")
-@Tag("part-exposures")
 @Tag("hosts-file")
 @Repeat
 class NamedLoadBalancersClusterTest {

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the order in which a deployment changes NetworkPolicies. */
 @Tag("cluster")
-@Tag("part-exposures")
 @Repeat
 class NetworkPoliciesClusterTest {
   private static final String NAME = "policed";

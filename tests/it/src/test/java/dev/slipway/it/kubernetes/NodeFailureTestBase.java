@@ -25,7 +25,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * off, while a client writes with acks=all.
  */
 @Tag("cluster")
-@Tag("part-failures")
 @Isolated("disables the network of a Kubernetes node")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

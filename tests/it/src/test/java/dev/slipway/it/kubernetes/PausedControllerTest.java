@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Repeat
 @Tag("thorough")
-@Tag("part-data")
 class PausedControllerTest {
   private static final String FOLLOWER = "pause-controller-1";
   private static final String LEADER = "pause-controller-2";

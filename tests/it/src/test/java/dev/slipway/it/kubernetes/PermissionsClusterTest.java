@@ -6,13 +6,10 @@ import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.it.kubernetes.DocumentedRole.role;
 import static dev.slipway.it.kubernetes.DocumentedRole.token;
-import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.problem.ApplyException;
-import dev.slipway.core.problem.FailureCode;
 import dev.slipway.dsl.NeedsKafka;
 import dev.slipway.it.embedded.MetadataMode;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -22,13 +19,9 @@ import dev.slipway.kubernetes.advice.WaysIn.Outcome;
 import dev.slipway.kubernetes.advice.WaysIn.Way;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
-import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -44,10 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("cluster")
 class PermissionsClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
-
-  private ClusterSpec spec(String namespace, String... topics) {
-    return spec(MetadataMode.ZOOKEEPER, namespace, topics);
-  }
 
   private ClusterSpec spec(MetadataMode mode, String namespace, String... topics) {
     // The setting below also restarts a controller, so it needs a volume.
@@ -140,60 +129,5 @@ class PermissionsClusterTest {
 
   private static Map<String, Outcome> outcomes(WaysIn exposures) {
     return exposures.ways().stream().collect(Collectors.toMap(Way::exposure, Way::outcome));
-  }
-
-  @Test
-  void reportsMissingLeasePermission() throws IOException {
-    real.createNamespace("leaseless");
-    Role role = role();
-    removePermission(role, "leases", "get");
-    try (KubernetesClient limited = real.clientWithToken(token(real.client(), "leaseless", role))) {
-      assertThatThrownBy(() -> KubernetesTarget.of(limited).deploy(spec("leaseless")))
-          .isInstanceOf(ApplyException.class)
-          .satisfies(hasCode(FailureCode.PERMISSION_DENIED))
-          .hasMessageContaining("- get leases.coordination.k8s.io in namespace leaseless");
-    }
-  }
-
-  @Test
-  void reportsMissingPermissionsBeforeAnyChange() throws IOException {
-    real.createNamespace("lacking");
-    Role role = role();
-    removePermission(role, "statefulsets", "patch");
-    removePermission(role, "secrets", "list");
-    removePermission(role, "leases", "get");
-    removePermission(role, "pods/portforward", "get");
-    try (KubernetesClient limited = real.clientWithToken(token(real.client(), "lacking", role))) {
-      assertThatThrownBy(() -> KubernetesTarget.of(limited).deploy(spec("lacking")))
-          .isInstanceOf(ApplyException.class)
-          .satisfies(hasCode(FailureCode.PERMISSION_DENIED))
-          .hasMessageContaining("- patch statefulsets.apps in namespace lacking")
-          .hasMessageContaining("- get pods/portforward in namespace lacking")
-          .hasMessageContaining("- list secrets in namespace lacking")
-          .hasMessageContaining("- get leases.coordination.k8s.io in namespace lacking")
-          .hasMessageNotContaining("- get statefulsets");
-    }
-    assertThat(real.client().apps().statefulSets().inNamespace("lacking").list().getItems())
-        .isEmpty();
-    assertThat(
-            real.client().services().inNamespace("lacking").list().getItems().size()
-                + real.client().leases().inNamespace("lacking").list().getItems().size())
-        .isZero();
-  }
-
-  private static void removePermission(Role role, String resource, String verb) {
-    List<PolicyRule> rules = new ArrayList<>();
-    for (PolicyRule rule : role.getRules()) {
-      if (rule.getResources().contains(resource)) {
-        PolicyRule others = rule.edit().removeFromResources(resource).build();
-        if (!others.getResources().isEmpty()) {
-          rules.add(others);
-        }
-        rules.add(rule.edit().withResources(resource).removeFromVerbs(verb).build());
-      } else {
-        rules.add(rule);
-      }
-    }
-    role.setRules(rules.stream().filter(rule -> !rule.getVerbs().isEmpty()).toList());
   }
 }

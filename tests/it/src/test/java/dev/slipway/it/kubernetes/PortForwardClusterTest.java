@@ -37,7 +37,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * are configured with them.
  */
 @Tag("cluster")
-@Tag("part-exposures")
 @Isolated("counts threads and files")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -46,7 +46,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests racks, options of pods, evictions, approvals and maintenance on one secured cluster. */
 @Tag("cluster")
-@Tag("part-production")
 class ProductionClusterTest {
   private static final String NAME = "production";
 

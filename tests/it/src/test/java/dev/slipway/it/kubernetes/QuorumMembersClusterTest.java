@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
  * it.
  */
 @Tag("cluster")
-@Tag("part-changes")
 class QuorumMembersClusterTest {
   private static final String NAME = "members";
 

@@ -56,7 +56,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Tests the addition and removal of brokers while a client writes records with acks=all. */
 @Tag("cluster")
-@Tag("part-changes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(4)

@@ -24,8 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that a running plaintext cluster becomes a secured one and back, while a client writes. */
 @Tag("cluster")
-@Tag("part-security")
-@Tag("beside-mesh")
 @Order(5)
 class SecurityMigrationClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests a new dynamic quorum whose controllers never get ready, since no pod runs. */
-@Tag("cluster")
+@Tag("api-server")
 class StartOrderApiServerTest {
   @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that nodes can be stopped, killed and started through the deployment. */
 @Tag("cluster")
-@Tag("part-failures")
 class StoppedNodesClusterTest {
   private static final String TOPIC = "orders";
   private static final int PARTITIONS = 3;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Sends the golden specifications, as Strimzi's resources, to an API server with the definitions of
  * both generations.
  */
-@Tag("cluster")
+@Tag("api-server")
 @ResourceLock(StrimziDefinitions.LOCK)
 class StrimziGoldenApiServerTest {
   @RegisterExtension static final ApiServerExtension SERVER = new ApiServerExtension();

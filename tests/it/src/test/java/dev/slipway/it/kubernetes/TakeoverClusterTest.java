@@ -62,7 +62,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests takeovers of releases that clients keep using. */
 @Tag("cluster")
-@Tag("part-takeovers")
 @Order(1)
 class TakeoverClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();

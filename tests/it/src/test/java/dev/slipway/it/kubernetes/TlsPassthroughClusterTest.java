@@ -29,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests one port for all brokers with a real proxy. The hosts file of the tests has the names. */
 @Tag("cluster")
-@Tag("part-exposures")
 @Tag("hosts-file")
 class TlsPassthroughClusterTest {
   private static final String NAME = "routed";

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Tests what docs/loss.md describes: a cluster after volumes are lost. */
 @Tag("cluster")
-@Tag("part-failures")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Repeat
 class VolumeLossClusterTest {

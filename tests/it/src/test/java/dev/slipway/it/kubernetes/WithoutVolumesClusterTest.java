@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * needs a copy first.
  */
 @Tag("cluster")
-@Tag("part-failures")
 class WithoutVolumesClusterTest {
   @RegisterExtension final RealCluster real = RealCluster.connect();
 

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests drains of Kubernetes nodes and the loss of a zone. Both affect all other pods. */
 @Tag("cluster")
-@Tag("part-production")
 @Isolated
 class ZonesClusterTest {
   @RegisterExtension private final RealCluster real = RealCluster.connect();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests when {@code managingMeshConfig()} changes the configuration of the whole mesh. */
-@Tag("cluster")
+@Tag("api-server")
 class MeshConfigApiServerTest {
   private static final String PERMISSIVE_MESH =
       """

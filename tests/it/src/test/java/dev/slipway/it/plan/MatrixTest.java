@@ -2,7 +2,6 @@ package dev.slipway.it.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MeshRules;
@@ -24,11 +23,9 @@ import dev.slipway.it.plan.Matrix.Exposure;
 import dev.slipway.it.plan.Matrix.Mesh;
 import dev.slipway.it.plan.Matrix.Namespaces;
 import dev.slipway.it.plan.Matrix.Servers;
-import dev.slipway.testing.Repeat;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -319,25 +316,7 @@ class MatrixTest {
     return Integer.parseInt(broker.config().value(key).orElseThrow());
   }
 
-  /** Runs as a test of {@link WholeMatrixTest}. */
-  @Repeat
-  @Test
-  void readsEveryPlanFromJson() {
-    PlanJson json = PlanJson.of(SpecJson.create());
-    forEachPlan(
-        (cell, plan) -> {
-          String document = json.write(plan);
-          ClusterPlan read = json.read(document, plan.spec(), (node, key) -> Optional.empty());
-          assertThat(json.write(read)).isEqualTo(document);
-          assertThat(read.quorum()).isEqualTo(plan.quorum());
-          assertThat(read.brokers()).isEqualTo(plan.brokers());
-          assertThat(read.listeners()).isEqualTo(plan.listeners());
-          assertThat(read.traffic()).isEqualTo(plan.traffic());
-          assertThat(read.mesh()).isEqualTo(plan.mesh());
-        });
-  }
-
-  private static void forEachPlan(Invariant invariant) {
+  static void forEachPlan(Invariant invariant) {
     for (Case one : cases) {
       try {
         invariant.check(one.cell, one.plan);
@@ -347,7 +326,7 @@ class MatrixTest {
     }
   }
 
-  private interface Invariant {
+  interface Invariant {
     void check(Cell cell, ClusterPlan plan);
   }
 

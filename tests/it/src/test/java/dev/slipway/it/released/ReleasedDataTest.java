@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that stored data folders and a stored backup still yield their records, offsets, quotas and
  * permissions.
  */
-@Tag("part-data")
+@Tag("thorough")
 class ReleasedDataTest {
   private static final AclBinding ACL =
       new AclBinding(
@@ -84,13 +84,11 @@ class ReleasedDataTest {
   }
 
   @Test
-  @Tag("thorough")
   void finalizesHeldMigration() throws Exception {
     endHeldMigration(ReleasedSecuredSpecs.migratedDiary());
   }
 
   @Test
-  @Tag("thorough")
   @Repeat
   void rollsBackHeldMigration() throws Exception {
     endHeldMigration(ReleasedSpecs.diary());
@@ -114,7 +112,6 @@ class ReleasedDataTest {
   }
 
   @Test
-  @Tag("thorough")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Kafka deletes no topic there: KAFKA-1194")
   void restoresNoPermissionIntoSecuredClusterIfBackupLacksSpecifiedUsers() throws Exception {
     try (EmbeddedDeployment kafka =

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests that the next deployment continues where a release stopped, and uses its Secrets. The
  * objects are in a real API server that runs no pods.
  */
-@Tag("cluster")
+@Tag("api-server")
 @Execution(ExecutionMode.SAME_THREAD)
 @ResourceLock(RestoredObjects.NODES)
 class ReleasedStagesApiServerTest {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests that the next deployment finds a released cluster under Strimzi, and changes nothing. */
-@Tag("cluster")
+@Tag("api-server")
 @ResourceLock(RestoredObjects.NODES)
 @ResourceLock(StrimziDefinitions.LOCK)
 class ReleasedStrimziApiServerTest {

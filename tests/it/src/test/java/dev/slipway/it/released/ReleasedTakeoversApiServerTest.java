@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the next call continues where a release stopped a takeover. The objects are in a real
  * API server that runs no pods.
  */
-@Tag("cluster")
+@Tag("api-server")
 @Execution(ExecutionMode.SAME_THREAD)
 @ResourceLock(RestoredObjects.NODES)
 class ReleasedTakeoversApiServerTest {

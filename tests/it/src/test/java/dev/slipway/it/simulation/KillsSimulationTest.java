@@ -12,8 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kills the caller of each kind of change at each of its writes. */
-@Tag("cluster")
-@Tag("part-kills")
+@Tag("api-server")
 @Repeat
 class KillsSimulationTest {
   @RegisterExtension

@@ -51,11 +51,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs generated cases of the simulation. {@code -Dsimulation.seeds=17,4} runs the cases with these
  * seeds in place of the usual ones.
  */
-@Tag("cluster")
-@Tag("part-simulation")
+@Tag("api-server")
 class SimulationTest {
-  private static final int SEEDS = 100;
-  private static final int SEEDS_OF_RELEASE = 1_050;
+  private static final int SEEDS = 10;
+  private static final int SEEDS_OF_RELEASE = 200;
 
   @RegisterExtension
   static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);

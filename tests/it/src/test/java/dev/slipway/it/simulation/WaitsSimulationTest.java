@@ -25,8 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a deployment does and doesn't do while it waits for one broker. */
-@Tag("cluster")
-@Tag("part-simulation")
+@Tag("api-server")
 class WaitsSimulationTest {
   /** A limit with which a wait of five seconds is long. It grows on a busy machine. */
   private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -43,8 +43,16 @@ public final class DynamicBrokerConfigs {
   private final ClusterPlan plan;
   private final ClusterAdmin admin;
   private final ProgressTracker tracker;
+  private final Duration applyTimeout;
 
   public DynamicBrokerConfigs(ClusterPlan plan, ClusterAdmin admin, ProgressTracker tracker) {
+    this(plan, admin, tracker, TAKING);
+  }
+
+  /** Creates an instance with another time limit for brokers to apply a new value. */
+  DynamicBrokerConfigs(
+      ClusterPlan plan, ClusterAdmin admin, ProgressTracker tracker, Duration applyTimeout) {
+    this.applyTimeout = applyTimeout;
     this.plan = plan;
     this.admin = admin;
     this.tracker = tracker;
@@ -200,7 +208,8 @@ public final class DynamicBrokerConfigs {
               .map(BrokerPlan::name)
               .toList();
         };
-    List<String> unable = Deadline.exact(TAKING).poll(Duration.ofMillis(100), check, List::isEmpty);
+    List<String> unable =
+        Deadline.exact(applyTimeout).poll(Duration.ofMillis(100), check, List::isEmpty);
     if (!unable.isEmpty()) {
       // A request may take until the deadline and return an older state, so one more follows.
       unable = check.run();

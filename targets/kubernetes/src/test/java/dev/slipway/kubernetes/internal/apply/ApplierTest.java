@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests changes of objects with a real API server, without pods. */
-@Tag("cluster")
+@Tag("api-server")
 class ApplierTest {
   private static final ClusterSpec SPEC =
       ClusterSpec.builder()

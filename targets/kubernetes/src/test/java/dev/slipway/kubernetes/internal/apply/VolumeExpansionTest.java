@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the expansion of volumes with a real API server that has neither pods nor garbage
  * collection.
  */
-@Tag("cluster")
+@Tag("api-server")
 class VolumeExpansionTest {
   private static final Duration LIMIT = Until.LIMIT;
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests deployments and diffs with a real API server that runs no pods. */
-@Tag("cluster")
+@Tag("api-server")
 class ClusterDeployerTest {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests deletions with a real API server that runs no pods. A deleted StatefulSet remains until the
  * test removes it, as if its pods were still stopping.
  */
-@Tag("cluster")
+@Tag("api-server")
 class DeletionTest {
   private static final Duration LIMIT = Until.LIMIT;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests Services in the namespaces of clients with a real API server: which cluster they belong to,
  * and where they can't be created.
  */
-@Tag("cluster")
+@Tag("api-server")
 class ExternalNameServicesTest {
   @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests stopped pods with a real API server that neither creates pods nor deletes StatefulSets. */
-@Tag("cluster")
+@Tag("api-server")
 class StoppedPodsTest {
   private static final String NAME = "stopped";
   private static final Duration LIMIT = Until.LIMIT;

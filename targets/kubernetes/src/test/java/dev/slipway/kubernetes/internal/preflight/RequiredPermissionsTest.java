@@ -47,7 +47,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests accounts with the documented permissions and with fewer, with a real API server that runs
  * no pods.
  */
-@Tag("cluster")
+@Tag("api-server")
 class RequiredPermissionsTest {
   private static final Path ROLE = Path.of("../../docs/kubernetes-role.yaml");
   private static final String NAME = "deployer";

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the throttle of replication, which is recorded in a real API server. */
-@Tag("cluster")
+@Tag("api-server")
 class ReplicationThrottleTest {
   @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("cluster")
+@Tag("api-server")
 class ClusterLeaseTest {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 

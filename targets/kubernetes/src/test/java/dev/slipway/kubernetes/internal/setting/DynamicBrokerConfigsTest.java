@@ -81,7 +81,10 @@ class DynamicBrokerConfigsTest {
 
   private static DynamicBrokerConfigs dynamicConfigs(FakeBrokers brokers) {
     return new DynamicBrokerConfigs(
-        PLAN, brokers, new ProgressTracker(Deadline.exact(Duration.ofSeconds(20)), progress -> {}));
+        PLAN,
+        brokers,
+        new ProgressTracker(Deadline.exact(Duration.ofSeconds(20)), progress -> {}),
+        Duration.ofMillis(100));
   }
 
   /** Brokers that accept at most twice their number of threads. The first one gets the request. */

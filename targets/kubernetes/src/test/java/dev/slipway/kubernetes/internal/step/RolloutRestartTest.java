@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that the next deployment restarts the pods after {@code kubectl rollout restart}, with a
  * real API server that runs no pods. The cluster was created by {@code kubectl apply}.
  */
-@Tag("cluster")
+@Tag("api-server")
 class RolloutRestartTest {
   private static final ClusterSpec SPEC =
       ClusterSpec.builder()

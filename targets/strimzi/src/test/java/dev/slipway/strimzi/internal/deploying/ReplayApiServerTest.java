@@ -66,7 +66,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Deploys to a real API server with Strimzi's definitions, in which the test acts as the operator.
  */
-@Tag("cluster")
+@Tag("api-server")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReplayApiServerTest {
   @RegisterExtension static final ApiServerExtension SERVER = new ApiServerExtension();

@@ -16,7 +16,7 @@ import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.MeshReport;
 import dev.slipway.kubernetes.spi.RenderContext;
-import dev.slipway.testing.TestCluster;
+import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -24,10 +24,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,31 +37,26 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests that a real API server with the meshes' definitions accepts every object and stores it
  * unchanged.
  */
-@Tag("cluster")
+@Tag("api-server")
 @Execution(ExecutionMode.SAME_THREAD)
-class MeshObjectsClusterTest {
+class MeshObjectsApiServerTest {
   private static final String NAMESPACE = "mesh-objects";
   private static final String MANAGER = "slipway";
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  @RegisterExtension
+  static final ApiServerExtension API = new ApiServerExtension(MeshObjectsApiServerTest.class);
 
   private static KubernetesClient client;
 
   @BeforeAll
   static void installCrds() throws IOException {
-    client = TestCluster.clientBuilder().build();
+    client = API.client();
     MeshCrds.install(client);
     client
         .resource(
             new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
         .serverSideApply();
-  }
-
-  @AfterAll
-  static void deleteNamespace() {
-    if (client != null) {
-      client.namespaces().withName(NAMESPACE).delete();
-      client.close();
-    }
   }
 
   @ParameterizedTest
@@ -116,8 +111,7 @@ class MeshObjectsClusterTest {
   @Test
   void reportsMissingMesh() {
     MeshReport osm = preflight(OSM);
-    // Uses another namespace, which has no control plane even if the cluster runs a real Istio.
-    MeshReport istio = preflight(istio().controlPlaneIn("nowhere"));
+    MeshReport istio = preflight(istio());
 
     assertThat(osm.passed()).isFalse();
     assertThat(osm.findings())
