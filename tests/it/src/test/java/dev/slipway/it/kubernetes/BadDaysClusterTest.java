@@ -60,6 +60,12 @@ class BadDaysClusterTest {
   /** The label of the Kubernetes nodes that this cluster can use. So no other test loses a zone. */
   private static final String AVAILABLE = "slipway.test/bad-days";
 
+  /**
+   * The size of a follower's fetch. It holds one record of the slow move, but many batches of the
+   * ledger. With one batch in each fetch, a follower on a busy machine would never catch up.
+   */
+  private static final int FETCH_BYTES = 16_000;
+
   @RegisterExtension private final RealCluster real = RealCluster.connect();
 
   private static ClusterSpec spec(int brokers, int requests) {
@@ -83,7 +89,7 @@ class BadDaysClusterTest {
                                 .spread(SpreadSpec.overZones(3))
                                 .nodeSelector(AVAILABLE, "true"))
                     .setting("auto.leader.rebalance.enable", "false")
-                    .setting("replica.fetch.max.bytes", "100")
+                    .setting("replica.fetch.max.bytes", Integer.toString(FETCH_BYTES))
                     .setting("queued.max.requests", Integer.toString(requests)))
         .expose(loadBalancerPerBroker())
         .monitoring(monitoring -> {})
@@ -205,7 +211,7 @@ class BadDaysClusterTest {
             new KafkaProducer<>(
                 kafka.clientSettings(), new StringSerializer(), new StringSerializer())) {
       for (int record = 0; record < 100; record++) {
-        producer.send(new ProducerRecord<>("moving", "x".repeat(1_000))).get();
+        producer.send(new ProducerRecord<>("moving", "x".repeat(FETCH_BYTES))).get();
       }
       producer.send(new ProducerRecord<>("throttled", "x")).get();
     }
