@@ -17,13 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.SAME_THREAD)
 class ExecJavaTest {
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void leavesNoThreadAndNoProcess(boolean closes) throws Exception {
+  @ValueSource(strings = {"close", "leave", "kill"})
+  void leavesNoThreadAndNoProcess(String end) throws Exception {
     String output =
         new ConsumerProject("program")
             .run(
-                List.of(
-                    "compile", "exec:java", "-Dexec.args=" + closes, "-Dslipway.archive=prepared"),
+                List.of("compile", "exec:java", "-Dexec.args=" + end, "-Dslipway.archive=prepared"),
                 // With more than two processors, the JDK runs asynchronous work in its common pool.
                 Map.of("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=4"));
 

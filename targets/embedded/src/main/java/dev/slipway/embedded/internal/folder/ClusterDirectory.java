@@ -420,8 +420,12 @@ public final class ClusterDirectory implements AutoCloseable {
    * end of this JVM, after all hooks, and delete the files themselves.
    */
   private void endWithJvm() {
-    if (!children.anyAlive()) {
-      removeQuietly();
+    try {
+      if (!children.anyAlive()) {
+        removeQuietly();
+      }
+    } catch (NoClassDefFoundError closedLoader) {
+      // Maven's exec:java closes the class loader before the hooks run. The next start cleans up.
     }
   }
 
