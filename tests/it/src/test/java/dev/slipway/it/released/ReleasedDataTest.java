@@ -129,7 +129,6 @@ class ReleasedDataTest {
 
   /** Tests a backup and the twin's file of the same cluster, whose specified user is replaced. */
   @Test
-  @Tag("thorough")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Kafka deletes no topic there: KAFKA-1194")
   void restoresSecuredBackupThatMatchesFileOfTwin() throws Exception {
     try (EmbeddedDeployment kafka =

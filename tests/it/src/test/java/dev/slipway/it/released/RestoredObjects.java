@@ -66,6 +66,10 @@ final class RestoredObjects implements AfterEachCallback {
         service.getSpec().setClusterIP(null);
         service.getSpec().setClusterIPs(List.of());
       }
+      if (object instanceof Pod pod) {
+        // An API server ignores the status here, but refuses fields of a later version.
+        pod.setStatus(null);
+      }
       created.add(server.client().resource(object).fieldManager("slipway").serverSideApply());
       return;
     }
