@@ -98,7 +98,9 @@
     <maven.source.skip>${skipDocs}</maven.source.skip>
     <maven.javadoc.skip>${skipDocs}</maven.javadoc.skip>
     <!-- The JVMs of tests are too short-lived for the second compiler and a parallel garbage collector to pay off. -->
-    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</surefire.argLine>
+    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${tests.jvm}</surefire.argLine>
+    <!-- Further options of these JVMs. -->
+    <tests.jvm/>
     <!-- The cache folder of tests, which neither use nor change the cache of the user. -->
     <tests.cache>${maven.multiModuleProjectDirectory}/targets/embedded/target/cache</tests.cache>
     <!-- The JUnit tags of the tests to run, such as -Dgroups=thorough. docs/CONTRIBUTING.md lists them. -->

@@ -2,15 +2,18 @@ package dev.slipway.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that {@code .ci/run} doesn't succeed without the tests that it was asked for. */
 @EnabledOnOs(OS.LINUX)
@@ -27,10 +30,6 @@ class CiScriptTest {
     "--release clusters, expected: some of readme"
   })
   void refusesAtOnce(String arguments, String message, @TempDir Path temp) throws Exception {
-    Path folder = Files.createDirectories(temp.resolve("project/.ci"));
-    for (String file : List.of("run", "parts", "install")) {
-      Files.copy(Path.of("../../.ci", file), folder.resolve(file));
-    }
     // The PATH has a JDK and Maven, but no program that tests need. The user isn't root.
     Path programs = Files.createDirectory(temp.resolve("bin"));
     for (String program : List.of("bash", "dirname", "mkdir", "rm")) {
@@ -39,14 +38,9 @@ class CiScriptTest {
           programs.resolve(program), Files.exists(real) ? real : Path.of("/bin", program));
     }
     for (String program : List.of("id", "javac", "mvn", "apt-get")) {
-      Files.writeString(programs.resolve(program), "#!/bin/sh\necho 1000\n")
-          .toFile()
-          .setExecutable(true);
+      writeProgram(programs.resolve(program), "echo 1000");
     }
-    ProcessBuilder builder =
-        new ProcessBuilder(("bash run " + arguments).split(" "))
-            .directory(folder.toFile())
-            .redirectErrorStream(true);
+    ProcessBuilder builder = script(arguments, temp);
     builder.environment().clear();
     builder.environment().put("PATH", programs.toString());
     builder.environment().put("HOME", temp.toString());
@@ -57,5 +51,37 @@ class CiScriptTest {
     assertThat(new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .contains(message);
     assertThat(run.waitFor()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"exit 1", "kill $PPID", "echo no test has run"})
+  void reportsPartThatHasNotPassed(String maven, @TempDir Path temp) throws Exception {
+    Path programs = Files.createDirectory(temp.resolve("bin"));
+    writeProgram(programs.resolve("mvn"), maven);
+    writeProgram(programs.resolve("javac"), "true");
+    ProcessBuilder builder = script("data", temp);
+    builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
+
+    Process run = builder.start();
+
+    assertThat(new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .endsWith("FAILED: data\n");
+    assertThat(run.waitFor()).isNotZero();
+  }
+
+  /** Returns a call of the script in a project that has nothing else. */
+  private static ProcessBuilder script(String arguments, Path temp) throws IOException {
+    Path folder = Files.createDirectories(temp.resolve("project/.ci"));
+    for (String file : List.of("run", "parts", "install", "test-times")) {
+      Files.copy(Path.of("../../.ci", file), folder.resolve(file));
+    }
+    return new ProcessBuilder(("bash run " + arguments).split(" "))
+        .directory(folder.toFile())
+        .redirectErrorStream(true);
+  }
+
+  private static void writeProgram(Path file, String command) throws IOException {
+    Files.writeString(file, "#!/bin/sh\n" + command + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 }

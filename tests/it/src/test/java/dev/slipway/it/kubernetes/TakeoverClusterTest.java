@@ -23,6 +23,7 @@ import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.testing.ChartStandIn;
 import dev.slipway.testing.ChartStandIn.External;
 import dev.slipway.testing.Repeat;
+import dev.slipway.testing.TestGroup;
 import dev.slipway.testing.Until;
 import dev.slipway.verify.existing.Twin;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -92,6 +93,7 @@ class TakeoverClusterTest {
     }
   }
 
+  /** Tests a takeover. The group {@code repeat} adds the migration and the upgrade. */
   @Test
   void leadsFromChartWithZooKeeperToKafkaFour(@TempDir Path folder) throws Exception {
     ChartStandIn chart =
@@ -166,13 +168,15 @@ class TakeoverClusterTest {
       assertRefused(release::rollBack, "of Slipway");
       assertThat(real.target().diff(spec).isEmpty()).isTrue();
 
-      ClusterSpec kraft =
-          cluster(spec)
-              .kraft(controllers -> controllers.controllers(1).storage(persistent("1Gi")))
-              .build();
-      real.target().deploy(kraft).close();
-      verify(real.target().deploy(cluster(kraft).kafka(kafka -> kafka.version("4.3.1")).build()));
-      clients.assertUndisturbed("migration and upgrade");
+      if (TestGroup.REPEAT.isSelected()) {
+        ClusterSpec kraft =
+            cluster(spec)
+                .kraft(controllers -> controllers.controllers(1).storage(persistent("1Gi")))
+                .build();
+        real.target().deploy(kraft).close();
+        verify(real.target().deploy(cluster(kraft).kafka(kafka -> kafka.version("4.3.1")).build()));
+        clients.assertUndisturbed("migration and upgrade");
+      }
       clients.check();
       assertThat(claims(chart)).containsAllEntriesOf(claims);
     }

@@ -57,6 +57,18 @@ class PartsTest {
   }
 
   @Test
+  void selectsTestsOfApiServerInPlainRun() {
+    List<Predicate<DiscoveredMethod>> plain = selections(parts, "plain");
+
+    assertThat(tests)
+        .filteredOn(test -> test.tags().contains("api-server") && !test.has(Repeat.class))
+        .isNotEmpty()
+        .filteredOn(test -> count(plain, test) == 0)
+        .as("Tests that the part api-server in .ci/parts lacks")
+        .isEmpty();
+  }
+
+  @Test
   void hasNoPatternWithoutTests() {
     for (Part part : parts) {
       assertThat(part.patterns())
