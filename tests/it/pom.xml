@@ -447,10 +447,6 @@
             <id>default-test</id>
             <configuration>
               <excludedGroups>${tests.on-kubernetes}</excludedGroups>
-              <properties>
-                <!-- Without it, JUnit logs a notice for each class with @Order. -->
-                <configurationParameters>junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation</configurationParameters>
-              </properties>
             </configuration>
           </execution>
           <!-- The tests on Kubernetes run in threads of one JVM, and resolve host names. -->
@@ -466,7 +462,6 @@
               <argLine>-XX:+UseSerialGC -Xmn512m ${tests.jvm} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
               <properties>
                 <configurationParameters>
-                  junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                   junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.mode.default = concurrent
                   junit.jupiter.execution.parallel.mode.classes.default = concurrent
