@@ -16,17 +16,21 @@ public final class HostName {
   /**
    * Returns an identifier of the environment in which this process's id is unique. On Linux it
    * contains the boot id and the process id namespace, because each container has a namespace of
-   * its own. If neither this nor the host name is available, the identifier is random.
+   * its own. Elsewhere the identifier is random, since two computers can have the same host name.
    */
   public static String ofProcesses() {
+    return ofProcesses(Path.of("/proc"));
+  }
+
+  static String ofProcesses(Path proc) {
     try {
       return own()
           + " "
-          + Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
+          + Files.readString(proc.resolve("sys/kernel/random/boot_id")).strip()
           + " "
-          + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
+          + Files.readSymbolicLink(proc.resolve("self/ns/pid"));
     } catch (IOException | UnsupportedOperationException notLinux) {
-      return own().equals(UNKNOWN) ? UNKNOWN + " " + UUID.randomUUID() : own();
+      return own() + " " + UUID.randomUUID();
     }
   }
 
