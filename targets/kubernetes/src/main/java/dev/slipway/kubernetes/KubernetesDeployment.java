@@ -435,8 +435,8 @@ public final class KubernetesDeployment implements Deployment {
 
   /**
    * {@inheritDoc} Returns when the pods are gone. Namespaces are deleted only if they were created
-   * for the cluster and contain no volumes that are kept. A second call, or one after an
-   * interruption, continues with the remaining objects.
+   * for the cluster and contain no kept volumes, and no claims, workloads or clusters of others. A
+   * second call, or one after an interruption, continues with the remaining objects.
    *
    * @throws ApplyException if another deployment is changing the cluster, or a permission is
    *     missing
@@ -451,7 +451,7 @@ public final class KubernetesDeployment implements Deployment {
 
   /**
    * {@inheritDoc} Returns when the pods are gone. Namespaces are deleted too, if they were created
-   * for the cluster.
+   * for the cluster and contain no claims, workloads or clusters of others.
    *
    * @throws ApplyException if another deployment is changing the cluster, or a permission is
    *     missing

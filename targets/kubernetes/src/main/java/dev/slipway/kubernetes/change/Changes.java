@@ -111,7 +111,9 @@ public record Changes(List<Step> steps, Summary summary, List<Problem> warnings)
      * this cluster, it specifies a NodePort outside the range of the API server, or the API server
      * refuses the patch.
      */
-    REFUSE("refuse");
+    REFUSE("refuse"),
+    /** The object stays, although its cluster is deleted. */
+    KEEP("keep");
 
     private final String word;
 

@@ -129,7 +129,9 @@ public record Step(Kind kind, String subject, List<Change> changes) {
     /** Applies NetworkPolicies, and deletes them if the specification has none. */
     NETWORK_POLICIES(
         "apply NetworkPolicies",
-        "admits new connections at once, and denies others when the deployment ends");
+        "admits new connections at once, and denies others when the deployment ends"),
+    /** Keeps namespaces that were created for a deleted cluster, since others use them. */
+    KEEP_NAMESPACES("keep namespaces", "they contain claims, workloads or clusters of others");
 
     private final String does;
     private final String risk;

@@ -18,6 +18,7 @@ import dev.slipway.kubernetes.internal.observe.DeployedPlan;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
@@ -27,6 +28,7 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.ListenerUpdater;
+import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -47,12 +49,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Deletes a cluster. The volumes of ZooKeeper and Kafka are kept or deleted together, since brokers
  * refuse the data of another ZooKeeper. Namespaces are deleted only if they were created for the
- * cluster and no volumes are kept in them.
+ * cluster, and contain neither kept volumes nor {@linkplain NamespaceContents objects of others}.
  */
 public final class Deletion {
   private static final String PURPOSE = "the deletion";
@@ -81,11 +84,16 @@ public final class Deletion {
   public void run() {
     tracker.report("delete", plan.name() + (volumes ? " with its volumes" : ""));
     Changes done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests)));
-    tracker.report(
-        "deleted",
-        done.isEmpty()
-            ? "there was nothing to delete"
-            : volumes ? "nothing is left" : "volumes are kept, if there were any");
+    tracker.report("deleted", done.isEmpty() ? "there was nothing to delete" : remainder(done));
+  }
+
+  private String remainder(Changes done) {
+    if (!volumes) {
+      return "volumes are kept, if there were any";
+    }
+    return done.steps().stream().anyMatch(step -> step.kind() == Step.Kind.KEEP_NAMESPACES)
+        ? "only namespaces with objects of others are left"
+        : "nothing is left";
   }
 
   private <T> T execute(Function<RequestExecutor, T> work) {
@@ -186,6 +194,9 @@ public final class Deletion {
     // The deletion finds the cluster by these objects. They are deleted last, so that it can be
     // repeated after a crash.
     owners.forEach(this::remove);
+    left.keepNamespaces()
+        .ifPresent(
+            step -> step.changes().forEach(kept -> tracker.report("delete", kept.toString())));
     return changes;
   }
 
@@ -195,12 +206,32 @@ public final class Deletion {
     others.addAll(
         ContributedObjects.read(
             target.providers(), client, plan.name(), namespaces, List.of(plan.spec())));
+    List<Namespace> made =
+        namespaces.stream().flatMap(namespace -> made(namespace).stream()).toList();
     return new DeletionPlan(
         plan,
         ExistingObjects.read(client, requests, target.version(), plan.name(), namespaces),
         others,
-        namespaces.stream().flatMap(namespace -> made(namespace).stream()).toList(),
+        made,
+        foreign(made, others),
         volumes);
+  }
+
+  private Map<String, List<String>> foreign(List<Namespace> made, List<HasMetadata> own) {
+    // The namespace of a test belongs to its run, with everything that the test has created there.
+    if (TestNamespaces.isOfTest(plan.spec())) {
+      return Map.of();
+    }
+    List<String> names = own.stream().map(Ownership::named).toList();
+    NamespaceContents contents =
+        new NamespaceContents(
+            client,
+            object ->
+                Ownership.isOf(plan.name(), object) || names.contains(Ownership.named(object)));
+    return made.stream()
+        .map(namespace -> namespace.getMetadata().getName())
+        .distinct()
+        .collect(Collectors.toMap(name -> name, contents::ofOthers));
   }
 
   private Optional<Namespace> made(String name) {

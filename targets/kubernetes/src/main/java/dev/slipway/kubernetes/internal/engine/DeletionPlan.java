@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -21,6 +22,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
  * @param others further objects of the cluster: those of kinds that exposures and meshes define,
  *     and pods that ran probes
  * @param made the existing namespaces that were created for the cluster
+ * @param foreign the objects of others that keep these namespaces, by namespace
  * @param volumes whether volumes are deleted, too
  */
 record DeletionPlan(
@@ -41,7 +44,9 @@ record DeletionPlan(
     ExistingObjects observed,
     List<HasMetadata> others,
     List<Namespace> made,
+    Map<String, List<String>> foreign,
     boolean volumes) {
+  private static final int MAX_NAMES = 5;
 
   /**
    * A step that deletes objects without waiting for their end.
@@ -53,13 +58,38 @@ record DeletionPlan(
 
   /** Returns the steps of the deletion, in order. */
   Changes changes() {
-    return new Changes(
+    List<Step> steps =
         Stream.of(
                 stopMonitoring().stream(),
                 plan.inOrderOfEnding().stream().flatMap(workload -> stop(workload).stream()),
                 removals().stream().map(Removal::step))
-            .flatMap(steps -> steps)
-            .toList());
+            .flatMap(some -> some)
+            .toList();
+    return new Changes(
+        steps.isEmpty()
+            ? steps
+            : Stream.concat(steps.stream(), keepNamespaces().stream()).toList());
+  }
+
+  /** Returns the step that names the namespaces with objects of others; empty if there are none. */
+  Optional<Step> keepNamespaces() {
+    List<Change> kept =
+        left(made.stream())
+            .filter(namespace -> !foreign(namespace).isEmpty())
+            .map(
+                namespace ->
+                    new Change(
+                        Action.KEEP,
+                        Ownership.named(namespace),
+                        "it contains " + ShortList.of(foreign(namespace), MAX_NAMES)))
+            .toList();
+    return kept.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Step(Kind.KEEP_NAMESPACES, "", kept));
+  }
+
+  private List<String> foreign(Namespace namespace) {
+    return foreign.getOrDefault(namespace.getMetadata().getName(), List.of());
   }
 
   /** Returns the step that stops the monitoring workloads; empty if there are none. */
@@ -111,7 +141,11 @@ record DeletionPlan(
                 Kind.VACATE,
                 "",
                 "it was created for the cluster",
-                left(made.stream().filter(namespace -> !keepsVolumes(namespace)))))
+                left(
+                    made.stream()
+                        .filter(
+                            namespace ->
+                                !keepsVolumes(namespace) && foreign(namespace).isEmpty()))))
         .flatMap(Optional::stream)
         .toList();
   }

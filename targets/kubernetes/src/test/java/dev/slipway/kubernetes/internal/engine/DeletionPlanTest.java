@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DeletionPlanTest {
@@ -102,7 +103,8 @@ class DeletionPlanTest {
 
   private static DeletionPlan deletionPlan(
       boolean volumes, List<Namespace> created, List<HasMetadata> objects) {
-    return new DeletionPlan(PLAN, ExistingObjects.of(objects), List.of(), created, volumes);
+    return new DeletionPlan(
+        PLAN, ExistingObjects.of(objects), List.of(), created, Map.of(), volumes);
   }
 
   private static List<String> changeTexts(DeletionPlan deletionPlan) {

@@ -21,6 +21,7 @@ import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests deletions with a real API server that runs no pods. A deleted StatefulSet remains until the
@@ -53,6 +57,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("api-server")
 class DeletionTest {
   private static final Duration LIMIT = Until.LIMIT;
+  private static final String SELECTED_PODS =
+      "selector: {matchLabels: {app: other}}, template: {metadata: {labels: {app: other}},"
+          + " spec: {containers: [{name: app, image: app}]}}";
+  private static final String JOB =
+      "spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}";
 
   @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
 
@@ -154,6 +163,56 @@ class DeletionTest {
             API.client().namespaces().withName("kept").get().getMetadata().getDeletionTimestamp())
         .isNull();
     assertThat(lease("kept").get()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "v1 | PersistentVolumeClaim | spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}",
+        "v1 | Pod | spec: {containers: [{name: app, image: app}]}",
+        "v1 | ConfigMap | data: {}",
+        "apps/v1 | StatefulSet | spec: {replicas: 0, " + SELECTED_PODS + "}",
+        "apps/v1 | Deployment | spec: {replicas: 0, " + SELECTED_PODS + "}",
+        "apps/v1 | DaemonSet | spec: {" + SELECTED_PODS + "}",
+        "batch/v1 | Job | " + JOB,
+        "batch/v1 | CronJob | spec: {schedule: 0 3 * * *, jobTemplate: {" + JOB + "}}"
+      })
+  void keepsNamespaceWithObjectOfOthers(String version, String kind, String body) throws Exception {
+    String name = "with-" + kind.toLowerCase(Locale.ROOT);
+    ClusterPlan plan = deploy(name);
+    HasMetadata other =
+        API.client()
+            .getKubernetesSerialization()
+            .unmarshal(
+                "apiVersion: %s\nkind: %s\nmetadata: {name: other, namespace: %s}\n%s"
+                    .formatted(version, kind, name, body));
+    if (kind.equals("ConfigMap")) {
+      other.getMetadata().setLabels(Ownership.selector("other"));
+    }
+    API.client().resource(other).create();
+    API.client()
+        .apps()
+        .statefulSets()
+        .inNamespace(name)
+        .withLabels(Ownership.selector(name))
+        .delete();
+    String reason = "keep Namespace %s: it contains %s %s/other".formatted(name, kind, name);
+
+    assertThat(deletion(plan, true).changes().toString())
+        .endsWith(reason)
+        .doesNotContain("remove Namespace");
+    deletion(plan, true).run();
+
+    assertThat(messages).endsWith(reason, "only namespaces with objects of others are left");
+    assertThat(ownerObject(name).get()).isNull();
+    assertThat(API.client().resource(other).require().isMarkedForDeletion()).isFalse();
+    assertThat(API.client().namespaces().withName(name).require().isMarkedForDeletion()).isFalse();
+    assertThat(titles(deletion(plan, true))).isEmpty();
+    assertThat(titles(deletion(plan, false))).isEmpty();
+
+    API.client().resource(other).delete();
+    assertThat(titles(deletion(plan, true))).containsExactly("remove namespaces");
   }
 
   @Test

@@ -1,17 +1,15 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.internal.resource.Kind;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -80,7 +78,7 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
   }
 
   /**
-   * Deletes the namespace if it was created for the cluster, and has no claims, pods or other
+   * Deletes the namespace if it was created for the cluster, and has no claims, workloads or other
    * clusters.
    */
   void deleteIfUnused(ResourceClient resources) {
@@ -88,13 +86,20 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
     Namespace namespace = spec.namespaces().existing() ? null : get().orElse(null);
     if (namespace == null
         || !spec.name().equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR))
-        || !resources.list(Kind.KAFKA).isEmpty()
-        || !resources.claims(Map.of()).stream().allMatch(HasMetadata::isMarkedForDeletion)) {
+        || !resources.list(Kind.KAFKA).isEmpty()) {
       return;
     }
-    PodList pods =
-        ResourceClient.request("list pods", () -> client.pods().inNamespace(name).list());
-    if (pods.getItems().isEmpty()) {
+    // The garbage collector may not have deleted the operator's Deployments yet.
+    NamespaceContents contents =
+        new NamespaceContents(
+            client,
+            object ->
+                object.getKind().equals("Deployment")
+                    && spec.name()
+                        .equals(object.getMetadata().getLabels().get("strimzi.io/cluster")));
+    if (ResourceClient.request(
+            "list the objects of Namespace " + name, () -> contents.ofOthers(name))
+        .isEmpty()) {
       ResourceClient.request("delete Namespace " + name, () -> client.resource(namespace).delete());
     }
   }

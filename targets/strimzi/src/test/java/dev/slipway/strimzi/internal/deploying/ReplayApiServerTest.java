@@ -165,6 +165,26 @@ class ReplayApiServerTest {
   }
 
   @Test
+  void keepsNamespaceWithWorkloadThatHasNoPods() {
+    Namespaces namespaces = new Namespaces(SERVER.client(), spec("used", kafka -> {}));
+    namespaces.create();
+    SERVER
+        .client()
+        .resource(
+            """
+            apiVersion: batch/v1
+            kind: Job
+            metadata: {name: other, namespace: used}
+            spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}
+            """)
+        .create();
+
+    namespaces.deleteIfUnused(operator("used").resources());
+
+    assertThat(SERVER.client().namespaces().withName("used").get().isMarkedForDeletion()).isFalse();
+  }
+
+  @Test
   void waitsThroughReadyStatesOfEarlierGenerations() throws InterruptedException {
     ReplayedOperator operator = operator("rolling");
     assertThat(create(spec("rolling", kafka -> {})).plan().spec().kafka().version())
