@@ -454,7 +454,6 @@
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
               </googleJavaFormat>
-              <removeUnusedImports/>
               <formatAnnotations/>
             </java>
           </configuration>
