@@ -98,8 +98,9 @@
     <maven.source.skip>${skipDocs}</maven.source.skip>
     <maven.javadoc.skip>${skipDocs}</maven.javadoc.skip>
     <!-- The JVMs of tests are too short-lived for the second compiler and a parallel garbage collector to pay off. -->
-    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${tests.jvm}</surefire.argLine>
-    <!-- Further options of these JVMs. -->
+    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${tests.jdk} ${tests.jvm}</surefire.argLine>
+    <!-- Further options of these JVMs: those of the profile for a JDK, and those of the command line. -->
+    <tests.jdk/>
     <tests.jvm/>
     <!-- The cache folder of tests, which neither use nor change the cache of the user. -->
     <tests.cache>${maven.multiModuleProjectDirectory}/targets/embedded/target/cache</tests.cache>
@@ -673,13 +674,15 @@
       </build>
     </profile>
     <profile>
-      <!-- No version of the formatter runs on both JDK 17 and JDK 25. -->
       <id>jdk25</id>
       <activation>
         <jdk>[25,)</jdk>
       </activation>
       <properties>
+        <!-- No version of the formatter runs on both JDK 17 and JDK 25. -->
         <google-java-format.version>1.30.0</google-java-format.version>
+        <!-- Without these options, the JVMs of tests warn of Netty and of native libraries. -->
+        <tests.jdk>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jdk>
       </properties>
     </profile>
     <profile>

@@ -459,7 +459,7 @@
               <excludedGroups>!(${tests.on-kubernetes})</excludedGroups>
               <forkCount>1</forkCount>
               <!-- This JVM runs long enough for the second compiler. By default, the JDK keeps 20,480 TLS sessions, one for each forwarded connection. -->
-              <argLine>-XX:+UseSerialGC -Xmn512m ${tests.jvm} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
+              <argLine>-XX:+UseSerialGC -Xmn512m ${tests.jdk} ${tests.jvm} -Djavax.net.ssl.sessionCacheSize=100 -Djava.util.logging.config.file=${project.basedir}/src/test/logging.properties</argLine>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true
