@@ -101,8 +101,7 @@ class ReleasedStagesApiServerTest {
         .containsExactly(
             new ManagedCluster("renamed", "renamed", Optional.of("3.9.2"), isUnfinished));
     assertThat(
-            changes.steps().stream()
-                .flatMap(step -> step.changes().stream())
+            changes.changes().stream()
                 .filter(change -> change.action() == Changes.Action.RESTART)
                 .map(change -> change.object().replace("Pod renamed-", ""))
                 .sorted()
