@@ -23,7 +23,18 @@ public final class DaemonThreads {
     }
     Thread thread = new Thread(root, task, name);
     thread.setDaemon(true);
+    thread.setUncaughtExceptionHandler(DaemonThreads::report);
     return thread;
+  }
+
+  /**
+   * Reports the failure of a thread, unless the thread has outlived its class loader. {@code
+   * exec:java} closes the loader at the end of a program, which then can't even find this class.
+   */
+  private static void report(Thread thread, Throwable failure) {
+    if (DaemonThreads.class.getResource("DaemonThreads.class") != null) {
+      thread.getThreadGroup().uncaughtException(thread, failure);
+    }
   }
 
   /** Returns a factory of threads whose names are the prefix and a number. */
