@@ -90,6 +90,7 @@ final class DataFolder {
    */
   void claim(ClusterSpec spec) throws IOException {
     Path file = root.resolve(SPEC);
+    requireNoFilesOfOthers(spec);
     if (Files.notExists(file)) {
       takenUp(spec);
       isNew = true;
@@ -110,6 +111,26 @@ final class DataFolder {
         // Nodes change their data as soon as they start, so the phase is stored before.
         takenUp(spec);
       }
+    }
+  }
+
+  /** Refuses files that a start would replace, and that no earlier cluster has written. */
+  private void requireNoFilesOfOthers(ClusterSpec spec) throws IOException {
+    Optional<ClusterSpec> stored = stored();
+    List<Path> others = new ArrayList<>();
+    if (stored.isEmpty() && Files.exists(topics())) {
+      others.add(topics());
+    }
+    if (stored.flatMap(ClusterSpec::security).isEmpty()) {
+      others.addAll(SecurityFiles.ofOthers(spec, root));
+    }
+    if (!others.isEmpty()) {
+      throw new IllegalStateException(
+          "data folder: "
+              + root
+              + " has files that the cluster would replace: "
+              + others
+              + "\n  fix: use another folder, or move these files");
     }
   }
 

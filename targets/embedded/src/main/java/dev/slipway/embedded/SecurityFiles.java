@@ -2,6 +2,7 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.security.CredentialIssuer;
@@ -17,7 +18,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -30,6 +33,7 @@ import java.util.stream.Stream;
 record SecurityFiles(SecurityPlan plan) {
   private static final String ADMIN_SETTINGS = "admin.properties";
   private static final String PRINCIPALS = "principals";
+  private static final String CREDENTIALS = "*.pem,*.crt,*.password,*.token,*.json";
   private static final String TEMPORARY = ".tmp";
 
   /**
@@ -44,6 +48,23 @@ record SecurityFiles(SecurityPlan plan) {
     if (plan.isPresent()) {
       new SecurityFiles(plan.get()).create();
     }
+  }
+
+  /** Returns the files that {@link #write} would delete from a folder that it hasn't written. */
+  static List<Path> ofOthers(ClusterSpec spec, Path root) throws IOException {
+    Path folder = root.resolve("tls");
+    List<Path> found = new ArrayList<>();
+    if (Files.isDirectory(folder) && Files.notExists(folder.resolve(PRINCIPALS))) {
+      try (DirectoryStream<Path> files =
+          Files.newDirectoryStream(
+              folder,
+              spec.security().isPresent()
+                  ? "{" + CREDENTIALS + "," + ADMIN_SETTINGS + "}"
+                  : ADMIN_SETTINGS)) {
+        files.forEach(found::add);
+      }
+    }
+    return found;
   }
 
   private void create() throws IOException {
@@ -101,8 +122,7 @@ record SecurityFiles(SecurityPlan plan) {
   Credentials read() {
     Map<String, String> texts = new HashMap<>();
     try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(
-            folder(), "{*.pem,*.crt,*.password,*.token,*.json," + PRINCIPALS + "}")) {
+        Files.newDirectoryStream(folder(), "{" + CREDENTIALS + "," + PRINCIPALS + "}")) {
       for (Path file : files) {
         texts.put(file.getFileName().toString(), Files.readString(file));
       }

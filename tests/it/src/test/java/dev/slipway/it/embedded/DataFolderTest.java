@@ -24,6 +24,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that data in a folder of the user outlives its cluster, and that one cluster at a time uses
@@ -266,5 +268,21 @@ class DataFolderTest {
       assertThat(ExistingCluster.of(kafka.clientSettings()).read().spec().kafka().topics())
           .isEqualTo(second.kafka().topics());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"topics", "tls/ca-key.pem"})
+  void keepsFilesOfUser(String name, @TempDir Path own) throws Exception {
+    Files.createDirectories(own.resolve("tls"));
+    Path file = Files.writeString(own.resolve(name), "mine");
+
+    assertThatThrownBy(
+            () ->
+                EmbeddedTarget.create()
+                    .dataIn(own)
+                    .deploy(cluster("own").kraft().kafka(1).secured().build()))
+        .hasMessageContainingAll("would replace", file.getFileName().toString());
+
+    assertThat(file).hasContent("mine");
   }
 }

@@ -6,8 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,18 +25,21 @@ final class ChildPidFile {
 
   private static final String FILE = ".slipway-processes";
 
+  private static final String FOLDER = "folder ";
   private static final Duration DEATH_LIMIT = Duration.ofSeconds(10);
 
+  private final Path folder;
   private final Path file;
 
   ChildPidFile(Path folder) {
+    this.folder = folder;
     this.file = folder.resolve(FILE);
   }
 
   synchronized void add(ProcessHandle child) throws IOException {
     Files.writeString(
         file,
-        ProcessIdentity.of(child).line() + "\n",
+        ProcessIdentity.of(child).line() + "\n" + folderLine() + "\n",
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }
@@ -66,9 +72,19 @@ final class ChildPidFile {
     Files.deleteIfExists(file);
   }
 
+  /** Returns a line that identifies the folder, on most file systems also after a move. */
+  private String folderLine() throws IOException {
+    return FOLDER
+        + Objects.requireNonNullElse(
+            Files.readAttributes(folder, BasicFileAttributes.class).fileKey(), folder.toRealPath());
+  }
+
   private List<String> lines() throws IOException {
     try {
-      return Files.readAllLines(file);
+      List<String> lines = new ArrayList<>(Files.readAllLines(file));
+      lines.removeAll(List.of(folderLine()));
+      // A copy of the folder lists the processes of the original.
+      return lines.stream().anyMatch(line -> line.startsWith(FOLDER)) ? List.of() : lines;
     } catch (NoSuchFileException noneStarted) {
       return List.of();
     }

@@ -210,4 +210,21 @@ class ClusterDirectoryTest {
       return entries.toList();
     }
   }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "uses /bin/sh")
+  void keepsProcessesOfOriginalOfCopiedFolder(@TempDir Path original, @TempDir Path copy)
+      throws Exception {
+    Process child = new ProcessBuilder("/bin/sh", "-c", "exec sleep 300").start();
+    try {
+      new ChildPidFile(original).add(child.toHandle());
+      Files.copy(original.resolve(".slipway-processes"), copy.resolve(".slipway-processes"));
+
+      ClusterDirectory.at(copy).close();
+
+      assertThat(new ChildPidFile(original).anyAlive()).isTrue();
+    } finally {
+      child.destroyForcibly();
+    }
+  }
 }
