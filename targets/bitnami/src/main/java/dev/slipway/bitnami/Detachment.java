@@ -67,7 +67,9 @@ record Detachment(KubernetesClient client, TakeoverState state, List<HelmRelease
    * migration needs.
    */
   private boolean isObsolete(HasMetadata live, List<StatefulSet> sets) {
-    if (Ownership.isOf(state.cluster(), live)) {
+    // Users give their own ConfigMaps the labels of a release, but not that of its chart.
+    if (Ownership.isOf(state.cluster(), live)
+        || !live.getMetadata().getLabels().containsKey("helm.sh/chart")) {
       return false;
     }
     String name = live.getMetadata().getName();

@@ -19,6 +19,7 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -103,6 +104,7 @@ final class StoppedPods {
           if (there == null) {
             throw failure(pod, "can't be stopped", null);
           }
+          requireOwn(there);
           away.put(pod, there);
           (grace == null ? pod(pod) : pod(pod).withGracePeriod(grace)).delete();
           await(pod, Objects::isNull, "does not stop", tracker);
@@ -216,10 +218,23 @@ final class StoppedPods {
   private void withhold(ProgressTracker tracker) {
     StatefulSet set = set().get();
     if (set != null) {
+      requireOwn(set);
       withheld = set;
       deployed = deployed();
       set().withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
       set().waitUntilCondition(Objects::isNull, millis(tracker), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void requireOwn(HasMetadata object) {
+    if (!Ownership.isOf(plan.name(), object)) {
+      throw new ApplyException(
+          FailureCode.NOT_OWNED,
+          "Cluster '"
+              + plan.name()
+              + "': "
+              + Ownership.named(object)
+              + " belongs to another owner, and is not stopped\n  fix: attach to the cluster again");
     }
   }
 

@@ -123,8 +123,11 @@ public final class TestNamespaces {
 
   /** Removes the namespaces of a cluster whose launch failed. */
   void remove(ClusterSpec moved) {
-    client.namespaces().withName(moved.namespaces().kafka()).delete();
-    client.namespaces().withName(moved.namespaces().zookeeper()).delete();
+    Stream.of(moved.namespaces().kafka(), moved.namespaces().zookeeper())
+        .distinct()
+        .flatMap(name -> Stream.ofNullable(client.namespaces().withName(name).get()))
+        .filter(namespace -> run.id().equals(namespace.getMetadata().getLabels().get(RUN)))
+        .forEach(namespace -> client.resource(namespace).delete());
   }
 
   /** Removes the label of the test run, so that no later run removes the namespace. */

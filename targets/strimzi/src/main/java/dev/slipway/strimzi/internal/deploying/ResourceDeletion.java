@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -35,6 +36,13 @@ public record ResourceDeletion(TargetContext target, ClusterPlan plan, boolean w
         lease.takeInTurn(tracker);
         lease.requireHeld(List.of(PURPOSE));
         Observed observed = Observed.read(client);
+        Findings.requireNone(
+            FailureCode.NOT_OWNED,
+            client.names().context() + "it has node pools of others",
+            observed.of(Kind.POOL).stream()
+                .filter(pool -> !pool.isManagedFor(plan.name()))
+                .toList(),
+            "delete these pools first");
         stopPods(client, observed, tracker);
         requests.atOnce(
             Stream.of(Kind.TOPIC, Kind.USER, Kind.CONFIG_MAP)

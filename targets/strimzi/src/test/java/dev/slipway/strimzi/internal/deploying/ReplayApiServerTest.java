@@ -35,6 +35,7 @@ import dev.slipway.strimzi.internal.resource.Resource;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.LoggedWarnings;
 import dev.slipway.testing.StrimziDefinitions;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -420,6 +421,16 @@ class ReplayApiServerTest {
             PatchContext.of(PatchType.JSON),
             "[{\"op\": \"add\", \"path\": \"/spec/storage/volumes/-\", \"value\": {\"id\": 1, \"type\": \"persistent-claim\", \"size\": \"1Gi\"}}]");
     assertFails(FailureCode.DATA_AT_RISK, () -> target.forceConflicts().deploy(spec), "[0, 1]");
+    var pools = operator.resources().objects(Kind.POOL);
+    var added = pools.withName("foreign-broker").require();
+    added.setMetadata(
+        new ObjectMetaBuilder()
+            .withName("added")
+            .addToLabels("strimzi.io/cluster", "foreign")
+            .build());
+    pools.resource(added).create();
+    assertFails(FailureCode.NOT_OWNED, deployment::delete, "added");
+    pools.withName("added").delete();
 
     CompletableFuture<Boolean> deletion =
         begin(
