@@ -50,6 +50,14 @@ public final class SpecRisks {
     SpecRisks all = new SpecRisks(deployed, next);
     all.listeners();
     all.security();
+    deployed
+        .spec()
+        .networkPolicies()
+        .ifPresent(
+            before ->
+                next.spec()
+                    .networkPolicies()
+                    .ifPresent(after -> all.risks.addAll(NetworkPolicyRisks.of(before, after))));
     List<Delta> options = new ArrayList<>(changes.deltas());
     if (deployed.spec().quorum().getClass() != next.spec().quorum().getClass()) {
       // A migration copies the metadata, and has risks of its own.
