@@ -1,5 +1,6 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.loading.ProviderSearch;
@@ -184,6 +185,52 @@ public interface ClusterAdmin extends AutoCloseable {
    * @throws IllegalStateException if the controllers don't respond; the message has the reason
    */
   FeatureChange finishUpgrade(Duration timeout, Runnable before);
+
+  /**
+   * Raises the feature levels like {@link #finishUpgrade(Duration, Runnable)}, but at most to those
+   * of a version.
+   */
+  default FeatureChange finishUpgrade(BrokerProtocol latest, Duration timeout, Runnable before) {
+    return finishUpgrade(timeout, before);
+  }
+
+  /**
+   * Returns the versions that a KRaft cluster reports; empty if it reports none.
+   *
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default Optional<Versions> versions() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the topics that refuse records with {@code acks=all} while one of these brokers is
+   * down, each with the reason.
+   *
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default Map<String, String> topicsInterruptedBy(Collection<Integer> brokers) {
+    throw unsupported("read topics");
+  }
+
+  /**
+   * Changes settings of those topics that exist, for each topic either all or none. An empty value
+   * deletes a setting.
+   *
+   * @throws IllegalStateException if the brokers refuse or don't respond; the message has the
+   *     reason
+   */
+  default void configureTopics(Map<String, Map<String, Optional<String>>> settings) {
+    throw unsupported("configure topics");
+  }
+
+  /**
+   * The versions of a KRaft cluster.
+   *
+   * @param finalized the version whose metadata format the cluster uses
+   * @param running the version of the broker that has responded
+   */
+  record Versions(BrokerProtocol finalized, BrokerProtocol running) {}
 
   /**
    * Makes these controllers the only members of the KRaft quorum. Others are removed first. Then

@@ -130,6 +130,8 @@ public enum ProblemCode {
   VERSION_BEFORE_DATA("PLAN-054", "Kafka version is older than its data"),
   /** An image without a tag, whose version can change unexpectedly. */
   IMAGE_UNTAGGED("PLAN-055", "Image has no tag"),
+  /** An image of Kafka whose tag names another version than the specification. */
+  IMAGE_OF_OTHER_VERSION("PLAN-056", "Image has another version"),
 
   /** An external listener that the mesh doesn't protect. */
   EXPOSURE_BYPASSES_MESH("PLAN-060", "Exposure bypasses the mesh"),

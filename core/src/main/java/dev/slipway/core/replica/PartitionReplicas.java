@@ -42,6 +42,11 @@ public record PartitionReplicas(String topic, int partition, List<Integer> broke
     return topic.equals(ClusterPlan.PROBE_TOPIC);
   }
 
+  /** Returns a name such as {@code orders-0}. */
+  public String name() {
+    return topic + "-" + partition;
+  }
+
   PartitionReplicas on(List<Integer> others) {
     return new PartitionReplicas(topic, partition, others, bytes);
   }
@@ -49,6 +54,6 @@ public record PartitionReplicas(String topic, int partition, List<Integer> broke
   /** Returns a text such as {@code orders-0 on [1, 2]}. */
   @Override
   public String toString() {
-    return topic + "-" + partition + " on " + brokers;
+    return name() + " on " + brokers;
   }
 }

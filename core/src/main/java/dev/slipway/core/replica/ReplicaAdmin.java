@@ -119,4 +119,25 @@ public interface ReplicaAdmin {
   default int changeLeadersOf(int follower) {
     return 0;
   }
+
+  /**
+   * Returns the partitions without a leader.
+   *
+   * @throws IllegalStateException if the brokers don't respond; the message has the reason
+   */
+  default List<PartitionReplicas> leaderless() {
+    return List.of();
+  }
+
+  /**
+   * Makes a replica that is out of sync the leader of each partition. The other replicas discard
+   * the records that it lacks.
+   *
+   * @throws IllegalStateException if the brokers refuse or don't respond; the message has the
+   *     reason
+   */
+  default void electUnclean(Map<PartitionReplicas, Integer> leaders) {
+    throw new IllegalStateException(
+        getClass().getName() + " can't elect leaders (expected: the one of slipway-verify)");
+  }
 }

@@ -33,4 +33,12 @@ public interface Target<D extends Deployment> {
   default Optional<String> place(ClusterSpec spec) {
     return Optional.empty();
   }
+
+  /**
+   * Checks whether a cluster or its volumes are at the {@linkplain #place location} of a
+   * specification already. Test fixtures don't delete such a cluster.
+   */
+  default boolean exists(ClusterSpec spec) {
+    return false;
+  }
 }

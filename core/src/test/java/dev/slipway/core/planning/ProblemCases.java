@@ -348,6 +348,10 @@ final class ProblemCases {
         ProblemCode.AMOUNT_TOO_SMALL,
         kafka(k -> k.brokers(3).storage(StorageSpec.persistent("100"))));
     add(
+        "image of another version",
+        ProblemCode.IMAGE_OF_OTHER_VERSION,
+        kafka(k -> k.brokers(3).image("apache/kafka:3.8.1")));
+    add(
         "image without a tag",
         ProblemCode.IMAGE_UNTAGGED,
         kafka(k -> k.brokers(3).image("registry.example.com:5000/kafka")));

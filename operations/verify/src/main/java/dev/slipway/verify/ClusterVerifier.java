@@ -17,6 +17,7 @@ import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
+import dev.slipway.verify.internal.admin.FaultTolerance;
 import dev.slipway.verify.internal.admin.ProbeTopic;
 import dev.slipway.verify.internal.request.ClientLibrary;
 import dev.slipway.verify.internal.request.KafkaRequests;
@@ -317,6 +318,10 @@ public final class ClusterVerifier implements Verifier {
           }
           return List.of(result);
         });
+    tasks.begin(
+        BrokerSettingsProbe.NAME,
+        "kafka",
+        () -> new BrokerSettingsProbe(plan, first, admins.of(first), notes).run(settled));
     tasks.begin(
         Causes.PROBE_TOPIC,
         first.listener(),

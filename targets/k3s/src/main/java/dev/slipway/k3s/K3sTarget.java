@@ -243,4 +243,9 @@ public final class K3sTarget implements Target<KubernetesDeployment>, AutoClosea
       container.stop();
     }
   }
+
+  @Override
+  public boolean exists(ClusterSpec spec) {
+    return kubernetes.exists(spec);
+  }
 }

@@ -27,6 +27,7 @@ import dev.slipway.kubernetes.internal.await.ClusterDiagnoser;
 import dev.slipway.kubernetes.internal.credential.CredentialVerification;
 import dev.slipway.kubernetes.internal.engine.AddressFollower;
 import dev.slipway.kubernetes.internal.engine.Deletion;
+import dev.slipway.kubernetes.internal.engine.PartitionRecovery;
 import dev.slipway.kubernetes.internal.node.ServerPod;
 import dev.slipway.kubernetes.internal.replica.Rebalancing;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
@@ -401,6 +402,19 @@ public final class KubernetesDeployment implements Deployment {
    */
   public void rebalance() {
     Rebalancing.run(target, access);
+  }
+
+  /**
+   * Gives a leader to each partition whose last replica in sync is lost. The replica with the
+   * highest end offset is elected. Records that it lacks stay lost, even if the lost volume
+   * returns. A broker that waits with a new volume then starts, and copies the records.
+   *
+   * @return the names of the partitions, such as {@code orders-0}; empty if none needs an election
+   * @throws ApplyException if another deployment is changing the cluster
+   * @throws NotReadyException if a broker with another replica of such a partition doesn't respond
+   */
+  public List<String> recoverPartitions() {
+    return PartitionRecovery.run(target, access);
   }
 
   /**

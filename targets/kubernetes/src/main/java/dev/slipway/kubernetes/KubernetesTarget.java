@@ -21,8 +21,10 @@ import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.advice.EnvironmentReader;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.Maintenance;
+import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
 import dev.slipway.kubernetes.internal.review.Review;
+import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.manifest.Manifests;
@@ -520,5 +522,11 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   @Override
   public int hashCode() {
     return options.hashCode();
+  }
+
+  @Override
+  public boolean exists(ClusterSpec spec) {
+    return NamespaceContents.hasData(
+        options.client(), spec.namespaces().kafka(), Ownership.selector(spec.name()));
   }
 }

@@ -13,6 +13,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Target;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Progress;
+import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.manifest.Manifests;
@@ -27,6 +28,7 @@ import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -216,5 +218,11 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
   @Override
   public int hashCode() {
     return options.hashCode();
+  }
+
+  @Override
+  public boolean exists(ClusterSpec spec) {
+    return NamespaceContents.hasData(
+        options.client(), spec.namespaces().kafka(), Map.of("strimzi.io/cluster", spec.name()));
   }
 }

@@ -27,6 +27,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=d7ad2b82ad46 kafka-broker-1=797a7361bf7d\
           \ kafka-broker-2=14bc32a5b424"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -26,6 +26,7 @@ spec:
         slipway.dev/config-hash: "dda1ed2767df"
         slipway.dev/node-hashes: "kafka-broker-0=f00699338a1c kafka-broker-1=bb749e676d6c"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -32,6 +32,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=af4a674f1c48 orders-broker-1=e8cb581f3fcc\
           \ orders-broker-2=949824a3b6cc orders-broker-3=f5592bc982f7"
         slipway.dev/dynamic-settings: "min.insync.replicas num.io.threads"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

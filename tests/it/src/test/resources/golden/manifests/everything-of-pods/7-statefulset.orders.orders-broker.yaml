@@ -35,6 +35,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=bc31566bee52 orders-broker-1=02e300da19e3\
           \ orders-broker-2=0df4a0bfc7ae orders-broker-3=f2e28b3ab908"
         slipway.dev/dynamic-settings: "min.insync.replicas num.io.threads"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

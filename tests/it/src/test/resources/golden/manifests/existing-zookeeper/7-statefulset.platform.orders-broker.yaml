@@ -27,6 +27,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=28f86a75c530 orders-broker-1=9883c3bd9b0e\
           \ orders-broker-2=d123d0e09faa"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

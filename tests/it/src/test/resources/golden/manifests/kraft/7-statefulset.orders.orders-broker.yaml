@@ -30,6 +30,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=33eefebbc6f2 orders-broker-1=14e0927c5956\
           \ orders-broker-2=c969c4055f56"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

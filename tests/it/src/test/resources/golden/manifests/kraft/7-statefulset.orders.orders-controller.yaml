@@ -30,6 +30,7 @@ spec:
         slipway.dev/node-hashes: "orders-controller-0=da667e322b33 orders-controller-1=bb91b0cfa486\
           \ orders-controller-2=05944e4c6b91"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "controller"
         app.kubernetes.io/instance: "orders"

@@ -30,6 +30,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=cce333de664b kafka-broker-1=1f241222215c\
           \ kafka-broker-2=89baa5ffeaa9"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

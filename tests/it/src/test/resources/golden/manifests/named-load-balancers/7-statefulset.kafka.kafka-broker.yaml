@@ -27,6 +27,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=897ea36606be kafka-broker-1=71ed8fb2488d\
           \ kafka-broker-2=efc8cf4262fb"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -26,6 +26,7 @@ spec:
         slipway.dev/config-hash: "1c6c341ab628"
         slipway.dev/node-hashes: "kafka-broker-0=1c6c341ab628"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -27,6 +27,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=5b3d3277bb49 kafka-broker-1=fbbad07284b6\
           \ kafka-broker-2=82fd10e2e170"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -27,6 +27,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=e4652fc99988 kafka-broker-1=aaa6352722b4\
           \ kafka-broker-2=0e4ea4030a1a"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

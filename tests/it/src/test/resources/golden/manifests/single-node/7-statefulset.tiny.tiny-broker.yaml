@@ -26,6 +26,7 @@ spec:
         slipway.dev/config-hash: "fa279ca07ec2"
         slipway.dev/node-hashes: "tiny-broker-0=fa279ca07ec2"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "tiny"

@@ -27,6 +27,7 @@ spec:
         slipway.dev/config-hash: "155fc127f937"
         slipway.dev/node-hashes: "kafka-broker-0=155fc127f937"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -27,6 +27,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=df5a21086651 kafka-broker-1=4a93a7f0bf2f\
           \ kafka-broker-2=2153b154cfd3"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -28,6 +28,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=53392369fd43 orders-broker-1=0c0aebb99fac\
           \ orders-broker-2=f23e9164004a"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

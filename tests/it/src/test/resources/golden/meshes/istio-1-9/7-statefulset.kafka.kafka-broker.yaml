@@ -33,6 +33,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=f660adbff034 kafka-broker-1=f96b4e0f3a68\
           \ kafka-broker-2=1701384d8b23"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

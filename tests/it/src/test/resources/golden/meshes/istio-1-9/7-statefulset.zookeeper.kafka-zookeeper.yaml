@@ -59,7 +59,8 @@ spec:
         - "-ec"
         - "mkdir -p /data/zookeeper \"$ZOOCFGDIR\" \"$ZOO_LOG_DIR\"; cp /etc/slipway/\"\
           $POD_NAME\".myid /data/zookeeper/myid; cp /etc/slipway/\"$POD_NAME\".cfg\
-          \ \"$ZOOCFGDIR/zoo.cfg\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
+          \ \"$ZOOCFGDIR/zoo.cfg\"; export JVMFLAGS=\"-XX:+ExitOnOutOfMemoryError\
+          \ ${JVMFLAGS:-}\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
           \ ${SERVER_JVMFLAGS:-}\"; if [ ! -e /etc/slipway/exempt-from-validation\
           \ ] || grep -qxF \"$POD_NAME\" /etc/slipway/exempt-from-validation; then\
           \ touch /data/zookeeper/initialize; fi; exec zkServer.sh start-foreground"

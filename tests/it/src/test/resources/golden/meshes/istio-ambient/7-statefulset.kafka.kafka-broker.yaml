@@ -28,6 +28,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=e83f784e4de3 kafka-broker-1=4c4035a79b46\
           \ kafka-broker-2=b37cb6aef89b"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

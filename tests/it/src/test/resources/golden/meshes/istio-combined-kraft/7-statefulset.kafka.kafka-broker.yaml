@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=fb4aed4c1aef kafka-broker-1=b222f169d415\
           \ kafka-broker-2=eae6813e21c7"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=11d0b28fda9c orders-broker-1=86f3bfeccd99\
           \ orders-broker-2=373c3756f749"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

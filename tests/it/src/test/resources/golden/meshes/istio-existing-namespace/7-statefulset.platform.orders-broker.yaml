@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=c376db8b69dc orders-broker-1=d446c7e611e8\
           \ orders-broker-2=0b2fc340dbcf"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=1825d7c4874c orders-broker-1=bf800d303c92\
           \ orders-broker-2=f78f85da1ef3"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

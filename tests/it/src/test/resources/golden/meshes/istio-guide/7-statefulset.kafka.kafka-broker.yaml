@@ -33,6 +33,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=e9d9a631c348 kafka-broker-1=0710e4e8820c\
           \ kafka-broker-2=9e844859b67e"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

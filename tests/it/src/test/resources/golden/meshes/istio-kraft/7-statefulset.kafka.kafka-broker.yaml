@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=a9a61cb47c7c kafka-broker-1=b306a0a78d0b\
           \ kafka-broker-2=08d24ac3947a"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

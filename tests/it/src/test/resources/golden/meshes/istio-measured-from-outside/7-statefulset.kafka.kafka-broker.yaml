@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=54159bed80dd kafka-broker-1=9fbd76f16dba\
           \ kafka-broker-2=ddd1012e1830"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

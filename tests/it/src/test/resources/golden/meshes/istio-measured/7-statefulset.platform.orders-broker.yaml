@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=c5205f30500e orders-broker-1=82168f8d833b\
           \ orders-broker-2=95a0bd131faf"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=7a9e5ec47afa kafka-broker-1=4dd3db71a841\
           \ kafka-broker-2=9f7b070f0a37"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

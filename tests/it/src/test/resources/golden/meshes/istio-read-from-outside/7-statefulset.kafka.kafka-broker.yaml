@@ -34,6 +34,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=567ed4aae054 kafka-broker-1=0c96be9e3bd2\
           \ kafka-broker-2=7fb23b6df449"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -29,6 +29,7 @@ spec:
         slipway.dev/node-hashes: "orders-broker-0=b3e60c1f5bc5 orders-broker-1=d8ca8baba19d\
           \ orders-broker-2=4ea30126b921"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

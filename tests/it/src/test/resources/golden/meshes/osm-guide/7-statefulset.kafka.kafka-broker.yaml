@@ -28,6 +28,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=3fbbb31e7193 kafka-broker-1=3c7a44d1cad1\
           \ kafka-broker-2=f7b64b796e8a"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

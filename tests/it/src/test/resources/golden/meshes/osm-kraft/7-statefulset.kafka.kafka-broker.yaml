@@ -29,6 +29,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=deef4c163cd6 kafka-broker-1=f76501713d3b\
           \ kafka-broker-2=84ae21b4e79d"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

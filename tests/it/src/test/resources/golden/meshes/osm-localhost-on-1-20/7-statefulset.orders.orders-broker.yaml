@@ -28,6 +28,7 @@ spec:
         slipway.dev/config-hash: "33b0c5f5a69e"
         slipway.dev/node-hashes: "orders-broker-0=997d8e7f027e orders-broker-1=6beb30833e63"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "orders"

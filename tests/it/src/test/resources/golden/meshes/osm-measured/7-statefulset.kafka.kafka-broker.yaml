@@ -28,6 +28,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=c9e184b87a6c kafka-broker-1=0c43b4b10f3c\
           \ kafka-broker-2=ac6e38a843d1"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -29,6 +29,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=6ba722cf4976 kafka-broker-1=41fc7f95d382\
           \ kafka-broker-2=9b887b424cfb"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

@@ -28,6 +28,7 @@ spec:
         slipway.dev/node-hashes: "kafka-broker-0=edb3d573b490 kafka-broker-1=8de8f10476ee\
           \ kafka-broker-2=da4760b4f0bb"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "broker"
         app.kubernetes.io/instance: "kafka"

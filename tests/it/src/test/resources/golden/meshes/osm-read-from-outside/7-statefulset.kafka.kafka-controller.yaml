@@ -30,6 +30,7 @@ spec:
         slipway.dev/default-copies: "default.replication.factor=3 offsets.topic.replication.factor=3\
           \ transaction.state.log.min.isr=2 transaction.state.log.replication.factor=3"
         slipway.dev/dynamic-settings: "min.insync.replicas"
+        slipway.dev/start-settings: "44136fa355b3"
       labels:
         app.kubernetes.io/component: "controller"
         app.kubernetes.io/instance: "kafka"

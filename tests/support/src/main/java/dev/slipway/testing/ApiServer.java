@@ -131,8 +131,11 @@ final class ApiServer implements AutoCloseable {
   }
 
   private void run(String name, String... command) throws IOException {
+    ProcessBuilder program = new ProcessBuilder(command);
+    // Fewer garbage collections leave more processor time to the tests.
+    program.environment().put("GOGC", "300");
     processes.add(
-        new ProcessBuilder(command)
+        program
             .redirectErrorStream(true)
             .redirectOutput(data.resolve(name + ".log").toFile())
             .start());

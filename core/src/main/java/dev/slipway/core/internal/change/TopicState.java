@@ -79,6 +79,16 @@ public record TopicState(
       before.put(Subject.Topic.REPLICAS, removesReplicas ? mostReplicas : fewestReplicas);
       after.put(Subject.Topic.REPLICAS, topic.replicas());
     }
-    return Delta.between(new Subject.Topic(topic.name()), before, after);
+    Subject subject = new Subject.Topic(topic.name());
+    List<Delta> deltas = new ArrayList<>(Delta.between(subject, before, after));
+    // An inherited value would change with the default of the brokers.
+    new TreeMap<>(topic.settings())
+        .forEach(
+            (name, value) -> {
+              if (!own.contains(name) && value.equals(settings.get(name))) {
+                deltas.add(Delta.of(subject, name, value, value));
+              }
+            });
+    return deltas;
   }
 }

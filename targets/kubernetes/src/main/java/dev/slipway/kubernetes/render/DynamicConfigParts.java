@@ -8,9 +8,11 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.DataValidation;
 import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
+import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.RemoteJmx;
 import dev.slipway.kubernetes.internal.image.StartScript;
+import dev.slipway.kubernetes.internal.image.ZooKeeperEntrypoint;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -51,6 +53,11 @@ final class DynamicConfigParts {
           "traffic.sidecar.istio.io/includeInboundPorts", "*",
           "traffic.sidecar.istio.io/excludeInboundPorts", "");
 
+  /** The beginnings of the dynamic settings that dedicated controllers use. */
+  private static final Pattern OF_CONTROLLERS =
+      Pattern.compile("max\\.connection|metric\\.|config\\.|num\\.(io|network)\\.");
+
+  private final ClusterPlan plan;
   private final List<String> kafka;
   private final List<String> controllersWithoutVolumes;
   private final List<String> ofStart;
@@ -59,6 +66,7 @@ final class DynamicConfigParts {
   private final Pattern settings;
 
   private DynamicConfigParts(ClusterPlan plan, List<ListenerPlan> listeners) {
+    this.plan = plan;
     this.kafka =
         plan.workloads().stream()
             .filter(workload -> workload.role() != NodeRole.ZOOKEEPER)
@@ -74,6 +82,7 @@ final class DynamicConfigParts {
         Stream.concat(
                 Stream.of(
                     KafkaEntrypoint.CLASS_DATA,
+                    ZooKeeperEntrypoint.EXIT_WITHOUT_HEAP,
                     NodeAgent.CATCH_UP,
                     NodeAgent.CLASS_PATH,
                     NodeAgent.VOTE,
@@ -157,7 +166,8 @@ final class DynamicConfigParts {
   }
 
   /**
-   * Returns the annotations of a pod template from which later deployments detect removed settings.
+   * Returns the annotations of a pod template from which later deployments detect changes of
+   * dynamic settings.
    */
   Map<String, String> annotations(Map<String, String> files) {
     Map<String, String> annotations = new TreeMap<>();
@@ -173,6 +183,8 @@ final class DynamicConfigParts {
                       .filter(this::isDynamic)
                       .map(line -> line.substring(0, line.indexOf('=')))
                       .collect(Collectors.joining(" ")));
+              annotations.put(
+                  LiveSettings.ANNOTATION, ConfigHashes.digest(byRestart(lines).toString()));
               annotations.put(
                   Labels.COPIES,
                   lines.stream()
@@ -228,6 +240,18 @@ final class DynamicConfigParts {
       }
     }
     return copy;
+  }
+
+  /** Returns the dynamic settings among the lines of a file for which its node restarts. */
+  private Map<String, String> byRestart(List<String> lines) {
+    boolean isController = lines.contains("process.roles=controller");
+    Map<String, String> values = new TreeMap<>();
+    lines.stream()
+        .filter(
+            line -> isDynamic(line) && (!isController || OF_CONTROLLERS.matcher(line).lookingAt()))
+        .map(line -> line.split("=", 2))
+        .forEach(setting -> values.put(setting[0], setting[1]));
+    return LiveSettings.byRestart(plan, values);
   }
 
   private String withoutStart(String text) {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * The settings that all brokers accept at run time, so that a change of them restarts no pod.
+ * The settings that all brokers accept at run time. They are no part of the hashes of pods.
  *
  * @see <a href="https://kafka.apache.org/39/documentation.html#dynamicbrokerconfigs">Kafka:
  *     updating broker configs</a>

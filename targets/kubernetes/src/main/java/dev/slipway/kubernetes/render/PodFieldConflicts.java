@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.render;
 import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.PortPlan;
+import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -72,6 +73,7 @@ final class PodFieldConflicts {
                     Labels.CONFIG_HASH,
                     Labels.NODE_HASHES,
                     Labels.DYNAMIC_SETTINGS,
+                    LiveSettings.ANNOTATION,
                     Labels.COPIES)
                 .map(key -> claim("annotation", key, COMPUTED)),
             workload.plan().ports().stream().flatMap(PodFieldConflicts::port),

@@ -139,6 +139,7 @@ final class Rules {
           BASE + "junit5.internal.sharing.DelayedShutdown.OF_FORMER_SESSIONS",
           BASE + "spring.ActiveApplications.BY_THREAD",
           BASE + "spring.ActiveApplications.OFFSETS_BEFORE_LOADING",
+          BASE + "testkit.internal.FixtureClusters.FOUND",
           BASE + "testkit.internal.JvmClusters.CLUSTERS",
           BASE + "testkit.internal.JvmClusters.TARGETS",
           BASE + "testkit.internal.ClusterServers.SERVERS");

@@ -112,6 +112,9 @@ class DurationsTest {
             "Builder.retention",
             // Uses TimeLimit.
             "CertificateReloader.reload",
+            // Called with a fixed limit.
+            "BrokerQuestion.endOffsets",
+            "BrokerQuestion.metadataLevel",
             "ClusterAdmin.change",
             "ClusterAdmin.changeAll",
             // Needs a cluster without ZooKeeper, so KraftTest tests it.

@@ -54,6 +54,7 @@ class VerifyTest {
             "quorum zookeeper",
             "controller kafka",
             "replication kafka",
+            "broker settings kafka",
             "registration CLIENT of broker 0",
             "registration CLIENT of broker 1",
             "registration CLIENT of broker 2",
@@ -97,7 +98,7 @@ class VerifyTest {
       assertThat(report.toString())
           .contains(probe.path("probe").textValue() + "  " + probe.path("subject").textValue());
     }
-    assertThat(report.toString()).startsWith("Verification of good: passed, 27 probes in ");
+    assertThat(report.toString()).startsWith("Verification of good: passed, 28 probes in ");
   }
 
   @Test

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.SpreadSpec;
+import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.junit5.change.Ledger;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.testing.Until;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
 import dev.slipway.verify.internal.request.KafkaRequests;
@@ -115,6 +117,8 @@ class BadDaysClusterTest {
       replacesNodeOfBroker();
       ledger.awaitMore(100);
       continuesKilledRestart(folder, admin);
+      ledger.awaitMore(100);
+      takesBackRetentionAfterRestartOfContainer(admin);
       ledger.awaitMore(100);
       ledger.check();
     } finally {
@@ -312,11 +316,7 @@ class BadDaysClusterTest {
   private double unfinished() throws Exception {
     double latest = -1;
     for (int broker = 0; broker < 3; broker++) {
-      // A change of its pod makes the kubelet update the files of a broker at once.
-      pod("broker-" + broker)
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              "{\"metadata\":{\"annotations\":{\"read\":\"" + UUID.randomUUID() + "\"}}}");
+      refreshFiles(broker);
       latest = Math.max(latest, metric(broker, "slipway_unfinished_deployment_timestamp_seconds"));
     }
     return latest;
@@ -340,6 +340,55 @@ class BadDaysClusterTest {
     Until.met(() -> unfinished() == 0);
     Until.met(
         () -> SlowFollowers.partitions(admin).allMatch(BadDaysClusterTest::hasPreferredLeader));
+  }
+
+  /** Takes back two dynamic settings, which one broker has read from its file meanwhile. */
+  private void takesBackRetentionAfterRestartOfContainer(Admin admin) throws Exception {
+    ClusterSpec former = spec(3, 400);
+    real.target()
+        .deploy(
+            cluster(former)
+                .kafka(
+                    kafka ->
+                        kafka
+                            .setting("log.retention.ms", "3600000")
+                            .setting("num.replica.fetchers", "4"))
+                .build())
+        .close();
+    PodResource broker = pod("broker-1");
+    refreshFiles(1);
+    new PodShell(real.client(), NAME, NAME + "-broker-1")
+        .run(
+            "until grep -q ^log.retention.ms /etc/slipway/$POD_NAME.properties; do sleep 0.2; done; kill 1");
+    Until.met(
+        () ->
+            broker.get().getStatus().getContainerStatuses().get(0).getRestartCount() > 0
+                && broker.isReady());
+    Changes changes = real.target().diff(former);
+    assertThat(changes.summary().restarts()).as(changes.toString()).isEqualTo(1);
+
+    real.target().deployApproved(former, changes.summary().approval()).close();
+
+    Until.met(
+        () ->
+            new KafkaAdmin(KafkaRequests.of(admin))
+                    .settings(List.of("log.retention.ms", "num.replica.fetchers"), List.of(0, 1, 2))
+                    .values()
+                    .stream()
+                    .allMatch(
+                        Map.of(
+                                "num.replica.fetchers",
+                                new SettingInForce("1", false, Optional.empty()))
+                            ::equals));
+    assertThat(real.target().diff(former).isEmpty()).isTrue();
+  }
+
+  /** Changes the pod of a broker, which makes the kubelet update its files at once. */
+  private void refreshFiles(int broker) {
+    pod("broker-" + broker)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"annotations\":{\"read\":\"" + UUID.randomUUID() + "\"}}}");
   }
 
   private static boolean hasPreferredLeader(TopicPartitionInfo partition) {

@@ -7,6 +7,8 @@ import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
+import dev.slipway.kubernetes.internal.image.LiveSettings;
+import dev.slipway.kubernetes.internal.image.ZooKeeperEntrypoint;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -97,6 +99,15 @@ class ReleasedLayoutsTest {
           .get(0)
           .getArgs()
           .removeAll(KafkaEntrypoint.CONNECTION_TIMEOUTS);
+      // Nor are the exit of ZooKeeper and the digest of dynamic settings.
+      set.getSpec()
+          .getTemplate()
+          .getSpec()
+          .getContainers()
+          .get(0)
+          .getCommand()
+          .replaceAll(word -> word.replace(ZooKeeperEntrypoint.EXIT_WITHOUT_HEAP, ""));
+      set.getSpec().getTemplate().getMetadata().getAnnotations().remove(LiveSettings.ANNOTATION);
       Map<String, String> fields = new TreeMap<>(fields(set));
       // The agent's part of probes and options is in no hash.
       fields

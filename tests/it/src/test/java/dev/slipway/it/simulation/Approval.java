@@ -79,7 +79,9 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
       if (field.equals("partitions")) {
         requireRisk(Risk.Kind.IRREVERSIBLE, topic);
       }
-      if (field.endsWith("retention.ms") && former.containsKey(field)) {
+      if (field.endsWith("retention.ms")
+          && former.containsKey(field)
+          && !(former.get(field) + now.get(field)).contains(" or ")) {
         requireLine(topic, field, former.get(field));
         if (Long.compareUnsigned(
                 Long.parseLong(now.getOrDefault(field, "0")), Long.parseLong(former.get(field)))

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -205,7 +206,9 @@ final class Caller {
     if (request.method().equals("GET")) {
       reads.add(request.uri().toString());
       // The API server has no kubelet from which it could get a log.
-      return path.endsWith("/log") ? failure(404) : http.sendAsync(request, type);
+      return path.endsWith("/log")
+          ? log(path.replaceFirst(".*/([^/]+)/log", "$1"))
+          : http.sendAsync(request, type);
     }
     requireAlive();
     if (Thread.currentThread().getName().startsWith("slipway-lease")) {
@@ -232,6 +235,26 @@ final class Caller {
           }
           return outcome == ModelAdmin.Outcome.RESPONSE ? response : failure(504);
         });
+  }
+
+  private CompletableFuture<?> log(String pod) {
+    Optional<String> log = simulation.read(() -> simulation.kubernetes.log(pod));
+    InvocationHandler response =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "isSuccessful" -> true;
+              case "headers" -> List.of();
+              case "body" -> log.orElseThrow();
+              default ->
+                  throw new AssertionError("the model lacks HttpResponse." + method.getName());
+            };
+    return log.isEmpty()
+        ? failure(404)
+        : CompletableFuture.completedFuture(
+            Proxy.newProxyInstance(
+                HttpResponse.class.getClassLoader(),
+                new Class<?>[] {HttpResponse.class},
+                response));
   }
 
   private static CompletableFuture<?> failure(int status) {

@@ -8,8 +8,10 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
+import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -25,7 +27,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /** A case of the simulation: a change of a cluster in some condition, with a fault. */
-record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
+record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course course) {
   /** The time without a write after which a caller is taken to wait. It affects no verdict. */
   private static final Duration WAITING = Duration.ofMillis(400);
 
@@ -38,18 +40,30 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
    */
   record End(ClusterState state, int writes) {}
 
+  Case(Pair pair, Layout layout, Condition condition, Fault fault) {
+    this(pair, layout, condition, fault, Course.FORWARDS);
+  }
+
   /** Returns the case whose end this one must have. */
   Case undisturbed() {
-    return new Case(pair, layout, condition.blocks() ? Condition.HEALTHY : condition, Fault.NONE);
+    return new Case(
+        pair,
+        layout,
+        condition == Condition.CHANGED_BY_HAND ? condition : Condition.HEALTHY,
+        Fault.NONE);
   }
 
   Case with(Fault other) {
-    return new Case(pair, layout, condition, other);
+    return new Case(pair, layout, condition, other, course);
+  }
+
+  Case with(Course other) {
+    return new Case(pair, layout, condition, fault, other);
   }
 
   @Override
   public String toString() {
-    return pair + " " + layout + " " + condition + " " + fault;
+    return pair + " " + course + " " + layout + " " + condition + " " + fault;
   }
 
   /**
@@ -80,7 +94,10 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
     private final Simulation simulation;
     private final Optional<ClusterState> expected;
     private final ClusterSpec base;
+    private final ClusterSpec before;
     private final ClusterSpec after;
+    private ClusterSpec goal;
+    private boolean isIrreversible;
     private final StringBuilder diffs = new StringBuilder();
     private Optional<Consumer<Caller>> otherChange = Optional.empty();
     private volatile boolean isOvertaken;
@@ -92,7 +109,9 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
       this.simulation = simulation;
       this.expected = expected;
       this.base = one.layout.spec(simulation.namespace);
+      this.before = pair.before.apply(base);
       this.after = pair.after.apply(base);
+      this.goal = after;
     }
 
     End toEnd() {
@@ -100,10 +119,17 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
       if (pair != Pair.CREATION) {
         simulation.admin().createTopics(List.of(new NewTopic("__consumer_offsets", 2, (short) 3)));
       }
+      simulation.settle();
+      ClusterState start = ClusterState.of(simulation);
+      if (one.course == Course.BACKWARDS) {
+        complete();
+        goal = before;
+        if (isIrreversible) {
+          return takeBack(start);
+        }
+      }
       condition.begin(simulation, one.layout);
-      Invariants invariants =
-          simulation.read(() -> new Invariants(simulation, pair, pair.before.apply(base), after));
-      simulation.checkAfterEachEvent(invariants::check);
+      Invariants invariants = simulation.install(pair == Pair.DELETION, before, after);
 
       boolean isRefused = pair == Pair.MIGRATION && condition == Condition.BROKER_DOWN;
       if (isRefused) {
@@ -114,37 +140,79 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
       Caller first = new Caller(simulation, one.fault, this::deployAnother);
       boolean isComplete = change(first, condition.blocks() && !isRefused);
       Condition.end(simulation);
+      if (one.course != Course.FORWARDS) {
+        return takeBack(start);
+      }
       if (!isComplete) {
-        simulation.require(change(new Caller(simulation), false), "the second attempt has failed");
+        complete();
       }
 
       simulation.settle();
       ClusterState end = ClusterState.of(simulation);
       simulation.change("end", invariants::checkUsers);
-      expected.ifPresent(
-          state ->
-              simulation.require(
-                  end.equals(state), "the end is " + end + "\n(undisturbed: " + state + ")"));
+      expected.ifPresent(state -> requireEqual(end, state));
       if (pair != Pair.DELETION) {
-        Caller last = new Caller(simulation);
-        Changes left = last.target.diff(after);
-        simulation.require(left.isEmpty(), "the diff at the end is " + left);
-        last.target.deploy(after).close();
-        simulation.require(last.writes.isEmpty(), "a further deployment writes " + last.writes);
+        requireNoWork();
+      }
+      if (expected.isEmpty() && condition == Condition.HEALTHY && pair.hasFormerSpec()) {
+        takeBack(start);
       }
       return new End(end, first.writes.size());
+    }
+
+    /** Deploys the former specification, which has to restore all but an irreversible change. */
+    private End takeBack(ClusterState start) {
+      goal = before;
+      simulation.change("the change is taken back", () -> {});
+      try {
+        if (isIrreversible) {
+          new Caller(simulation).target.deploy(before).close();
+        } else {
+          complete();
+        }
+        simulation.settle();
+        requireEqual(ClusterState.of(simulation).withoutAdditionsTo(start), start);
+        requireNoWork();
+      } catch (InvalidPlanException | ApplyException refusal) {
+        simulation.require(isIrreversible, "the way back is refused: " + refusal);
+      } catch (NotReadyException e) {
+        simulation.require(
+            isIrreversible && e.code() == FailureCode.KAFKA_REFUSED, "the way back fails: " + e);
+      }
+      return new End(ClusterState.of(simulation), 0);
+    }
+
+    private void complete() {
+      simulation.require(
+          change(new Caller(simulation), false), "an undisturbed attempt has failed");
+    }
+
+    private void requireEqual(ClusterState end, ClusterState wanted) {
+      simulation.require(end.equals(wanted), "the end is " + end + "\n(expected: " + wanted + ")");
+    }
+
+    private void requireNoWork() {
+      Caller last = new Caller(simulation);
+      Changes left = last.target.diff(goal);
+      simulation.require(left.isEmpty(), "the diff at the end is " + left);
+      last.target.deploy(goal).close();
+      simulation.require(last.writes.isEmpty(), "a further deployment writes " + last.writes);
     }
 
     /** Makes the change as a careful user does, and returns whether it is complete. */
     private boolean change(Caller caller, boolean isBlocked) {
       Optional<Approval> approval =
-          otherChange.isPresent() ? Optional.empty() : Optional.of(Approval.of(simulation, after));
+          otherChange.isPresent() ? Optional.empty() : Optional.of(Approval.of(simulation, goal));
+      isIrreversible |=
+          approval
+              .filter(approved -> approved.diff().summary().has(Risk.Kind.IRREVERSIBLE))
+              .isPresent();
       approval.ifPresent(approved -> diffs.append(approved.diff()).append("\n\n"));
       Future<Optional<RuntimeException>> call =
           caller.begin(
               target ->
                   approval.ifPresentOrElse(
-                      approved -> target.deployApproved(after, approved.text()).close(),
+                      approved -> target.deployApproved(goal, approved.text()).close(),
                       () -> otherChange.orElseThrow().accept(caller)));
       if (isBlocked) {
         endCondition(caller, call);
@@ -187,7 +255,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
                   hasEnded.getAsBoolean()
                       || (!caller.writes.isEmpty() && simulation.isIdleFor(WAITING))
                       || simulation.isIdleFor(WAITING.multipliedBy(10)));
-      if (condition.outlastsCaller()) {
+      if (condition.outlastsCaller() || one.course == Course.TAKEN_BACK) {
         simulation.change("the caller is killed", caller::kill);
       } else if (!hasEnded.getAsBoolean()) {
         Condition.end(simulation);
@@ -196,10 +264,13 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
 
     /** Returns the changes in Kafka that the running brokers could have, and lack. */
     private List<String> notApplied() {
-      ClusterState goal = expected.orElseThrow();
+      if (one.course == Course.BACKWARDS || !pair.changesTopicsEarly()) {
+        return List.of();
+      }
+      ClusterState end = expected.orElseThrow();
       ClusterState now = ClusterState.of(simulation);
       List<String> missing = new ArrayList<>();
-      goal.topics()
+      end.topics()
           .forEach(
               (name, fields) -> {
                 Map<String, String> present = now.topics().getOrDefault(name, Map.of());
@@ -215,10 +286,10 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault) {
                   missing.add("topic " + name);
                 }
               });
-      if (pair == Pair.DYNAMIC_SETTINGS && !now.settings().equals(goal.settings())) {
+      if (pair == Pair.DYNAMIC_SETTINGS && !now.settings().equals(end.settings())) {
         missing.add("settings");
       }
-      if (pair == Pair.USERS && !now.users().equals(goal.users())) {
+      if (pair == Pair.USERS && !now.users().equals(end.users())) {
         missing.add("users");
       }
       return missing;

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Generates and runs cases. The end of an undisturbed case is computed once for all others. */
 final class Cases {
@@ -63,6 +64,25 @@ final class Cases {
             new Fault(
                 kinds.get(random.nextInt(kinds.size())),
                 1 + (int) (random.nextDouble() * writes(one)))));
+  }
+
+  /** Runs the case with a way back that a seed stands for. The pairs take turns. */
+  void runBack(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<Pair> pairs = Stream.of(Pair.values()).filter(Pair::hasFormerSpec).toList();
+    Pair pair = pairs.get((int) (seed % pairs.size()));
+    long round = seed / pairs.size();
+    List<Case> all =
+        all().stream()
+            .filter(one -> one.pair() == pair && one.condition() != Condition.CHANGED_BY_HAND)
+            .filter(
+                one ->
+                    one.layout() == pair.usualLayout() && (round > 0 || !one.condition().blocks()))
+            .toList();
+    Case one = all.get(random.nextInt(all.size()));
+    run(
+        one.with(round % 3 == 2 ? Course.BACKWARDS : Course.TAKEN_BACK)
+            .with(new Fault(Fault.Kind.KILL, 3 + random.nextInt(writes(one) - 2))));
   }
 
   void run(Case one) {

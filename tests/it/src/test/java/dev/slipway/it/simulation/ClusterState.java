@@ -38,7 +38,7 @@ record ClusterState(
                 .forEach(
                     (name, value) -> {
                       if (name.matches(
-                          "log\\.retention.*|num\\..*|queued.*|reporter.*|.*throttled.*|min.insync.replicas")) {
+                          "log\\.(retention|clean).*|num\\..*|queued.*|reporter.*|.*throttled.*|min.insync.replicas")) {
                         settings.merge(
                             name,
                             value,
@@ -51,6 +51,22 @@ record ClusterState(
           return new ClusterState(
               topics, settings, users(kafka), quorum, simulation.kubernetes.names());
         });
+  }
+
+  /** Returns the state without the new topics and claims, which a former specification leaves. */
+  ClusterState withoutAdditionsTo(ClusterState former) {
+    Map<String, Map<String, String>> kept = new TreeMap<>(topics);
+    kept.keySet().retainAll(former.topics.keySet());
+    // Kafka keeps the users of a cluster that is no longer secured, and ignores them.
+    return new ClusterState(
+        kept,
+        settings,
+        former.users.isEmpty() ? Set.of() : users,
+        quorum,
+        objects.stream()
+            .filter(
+                name -> !name.startsWith("PersistentVolumeClaim") || former.objects.contains(name))
+            .toList());
   }
 
   private static Map<String, String> describe(TopicModel topic) {

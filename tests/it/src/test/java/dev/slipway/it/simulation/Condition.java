@@ -29,13 +29,25 @@ enum Condition {
   /** The addresses of load balancers lead nowhere until the caller is killed. */
   DEAD_ADDRESSES,
   /** Topics, settings and ACLs differ from the specification. */
-  CHANGED_BY_HAND;
+  CHANGED_BY_HAND,
+  /** The container of a broker restarts in its pod as soon as the files have changed. */
+  CONTAINER_RESTARTS,
+  /** A broker that isn't the first to restart has fallen behind, and its pod is ready. */
+  READY_BROKER_LAGS,
+  /** A voter that isn't the first to restart has fallen behind, and its pod is ready. */
+  READY_VOTER_LAGS,
+  /** A broker is down, and returns with a new volume. */
+  VOLUME_LOST;
 
   private static final String BROKER = Layout.CLUSTER + "-broker-1";
 
   boolean fits(Pair pair, Layout layout) {
     return switch (this) {
       case HEALTHY -> true;
+      case CONTAINER_RESTARTS -> pair.changesSettings();
+      case READY_BROKER_LAGS, VOLUME_LOST ->
+          Set.of(Pair.STATIC_SETTINGS, Pair.BUFFER, Pair.UPGRADE).contains(pair);
+      case READY_VOTER_LAGS -> pair == Pair.UPGRADE || pair == Pair.SECURING;
       case LATE_ADDRESSES, NO_ADDRESSES, DEAD_ADDRESSES -> pair.addsLoadBalancers();
       case QUORUM_NODE_DOWN -> pair != Pair.CREATION && layout != Layout.COMBINED;
       case BROKER_DOWN, BROKER_LAGS, CHANGED_BY_HAND -> pair != Pair.CREATION;
@@ -44,7 +56,7 @@ enum Condition {
 
   /** Checks whether a deployment has to wait until the condition ends. */
   boolean blocks() {
-    return this != HEALTHY && this != CHANGED_BY_HAND;
+    return this != HEALTHY && this != CHANGED_BY_HAND && this != CONTAINER_RESTARTS;
   }
 
   boolean outlastsCaller() {
@@ -58,13 +70,27 @@ enum Condition {
           case HEALTHY -> () -> {};
           case BROKER_DOWN -> () -> stop(kubernetes, kubernetes.pending, BROKER);
           case BROKER_LAGS -> () -> stop(kubernetes, simulation.kafka.lagging, BROKER);
-          case QUORUM_NODE_DOWN ->
+          case QUORUM_NODE_DOWN -> () -> stop(kubernetes, kubernetes.pending, layout.voter(1));
+          case CONTAINER_RESTARTS ->
               () ->
-                  stop(
-                      kubernetes,
-                      kubernetes.pending,
-                      Layout.CLUSTER
-                          + (layout == Layout.ZOOKEEPER ? "-zookeeper-1" : "-controller-1"));
+                  kubernetes.afterNewFiles =
+                      () -> {
+                        kubernetes.afterNewFiles = () -> {};
+                        kubernetes.restartContainer(BROKER);
+                        simulation.settle();
+                      };
+          case READY_BROKER_LAGS ->
+              () -> {
+                int id = layout == Layout.COMBINED ? 1 : 2;
+                simulation.kafka.lagging.add(Layout.CLUSTER + "-broker-" + id);
+                simulation.kafka.partitions().forEach(partition -> partition.lose(id));
+              };
+          case READY_VOTER_LAGS -> () -> simulation.kafka.laggingVoters.add(layout.voter(1));
+          case VOLUME_LOST ->
+              () -> {
+                kubernetes.pending.add(BROKER);
+                kubernetes.loseVolume(BROKER);
+              };
           case LATE_ADDRESSES, NO_ADDRESSES -> () -> kubernetes.assignsAddresses = false;
           case DEAD_ADDRESSES -> () -> kubernetes.forwardsConnections = false;
           case CHANGED_BY_HAND -> () -> changeByHand(simulation);
@@ -106,6 +132,7 @@ enum Condition {
           simulation.kubernetes.pending.clear();
           simulation.kubernetes.unreachable.clear();
           simulation.kafka.lagging.clear();
+          simulation.kafka.laggingVoters.clear();
           simulation.kafka.uninformed.clear();
           simulation.kubernetes.assignsAddresses = true;
           simulation.kubernetes.forwardsConnections = true;

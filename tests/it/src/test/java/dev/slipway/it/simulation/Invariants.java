@@ -1,8 +1,10 @@
 package dev.slipway.it.simulation;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
+import dev.slipway.verify.internal.existing.KafkaReleases;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The conditions that hold after every event of a change. */
 final class Invariants {
@@ -29,18 +32,30 @@ final class Invariants {
   private final Set<String> usersAtAnyTime = new TreeSet<>();
   private final Set<String> usersAtAllTimes;
 
-  Invariants(Simulation simulation, Pair pair, ClusterSpec before, ClusterSpec after) {
+  private final List<ClusterSpec> specs;
+  private final Set<String> withoutQuorum = new HashSet<>();
+  private final Set<String> crashedByFault = new HashSet<>();
+
+  /**
+   * Creates the invariants.
+   *
+   * @param specs the specifications before and after a change; empty if they aren't known
+   */
+  Invariants(Simulation simulation, boolean isDeletion, List<ClusterSpec> specs) {
+    this.specs = specs;
     this.simulation = simulation;
     this.kafka = simulation.kafka;
-    this.isDeletion = pair == Pair.DELETION;
-    this.keptListeners = listeners(before);
-    keptListeners.retainAll(listeners(after));
+    this.isDeletion = isDeletion;
+    this.keptListeners = specs.isEmpty() ? Set.of() : listeners(specs.get(0));
+    specs.forEach(spec -> keptListeners.retainAll(listeners(spec)));
     kafka.brokers().forEach(broker -> brokers.add(broker.pod));
     kafka
         .processes(node -> node.volumes.get().containsKey(EXEMPT))
         .forEach(node -> protectedNodes.add(node.pod));
-    this.claims = new TreeSet<>(simulation.kubernetes.claims.keySet());
-    if (pair == Pair.ROLLBACK) {
+    this.claims = new TreeSet<>(specs.isEmpty() ? Set.of() : simulation.kubernetes.claims.keySet());
+    if (specs.stream().anyMatch(spec -> spec.quorum() instanceof ZooKeeperSpec)) {
+      // A rollback of a migration deletes the controllers.
+      protectedNodes.removeIf(node -> node.contains("controller"));
       claims.removeIf(claim -> claim.contains("controller"));
     }
     this.atStart = List.copyOf(kafka.running.values());
@@ -54,7 +69,25 @@ final class Invariants {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Accepts the outages that a fault has just caused, until they end. */
+  void acceptOutages() {
+    writable.clear();
+    kafka.processes(node -> !kafka.hasQuorum(node)).forEach(node -> withoutQuorum.add(node.pod));
+    crashedByFault.addAll(simulation.kubernetes.full);
+  }
+
   void check() {
+    simulation.require(
+        simulation.kubernetes.crashed.stream().filter(pod -> !crashedByFault.contains(pod)).count()
+            <= 1,
+        "several nodes have crashed");
+    simulation.require(
+        kafka.partitions().noneMatch(partition -> partition.isTruncated),
+        "replicas have discarded their records");
+    if (!specs.isEmpty()) {
+      checkSettings();
+      checkVersions();
+    }
     checkQuorum();
     checkClaims();
     if (!isDeletion) {
@@ -66,10 +99,60 @@ final class Invariants {
     usersAtAllTimes.retainAll(users);
   }
 
+  /** Checks that each broker protects each topic as well as one of the specifications does. */
+  private void checkSettings() {
+    for (ServerProcess broker : kafka.brokers()) {
+      kafka.topics.forEach(
+          (name, topic) -> {
+            if (!name.equals(ClusterPlan.PROBE_TOPIC)) {
+              Protection.of(kafka.settings(broker), topic.settings)
+                  .weakerThanAll(specs.stream().map(spec -> Protection.of(spec, name)).toList())
+                  .forEach(
+                      aspect ->
+                          simulation.require(
+                              false,
+                              name
+                                  + " has a weaker "
+                                  + aspect
+                                  + " on "
+                                  + broker.pod
+                                  + " than in both specifications"));
+            }
+          });
+    }
+  }
+
+  /** Checks that the cluster uses the format of no later version than the specifications name. */
+  private void checkVersions() {
+    String latest =
+        specs.stream()
+            .map(spec -> spec.kafka().version().substring(0, 3))
+            .max(String::compareTo)
+            .orElseThrow();
+    Stream.concat(
+            KafkaReleases.ofLevel(kafka.features.getOrDefault("metadata.version", (short) 0))
+                .stream(),
+            kafka.brokers().stream()
+                .limit(1)
+                .filter(controller -> !controller.usesKraft())
+                .map(
+                    controller ->
+                        controller.file.getOrDefault(ServerProcess.PROTOCOL, controller.release())))
+        .forEach(
+            used ->
+                simulation.require(
+                    used.compareTo(latest) <= 0, "the upgrade to " + used + " is finalized"));
+  }
+
   private void checkQuorum() {
+    kafka.processes(kafka::hasQuorum).forEach(node -> withoutQuorum.remove(node.pod));
     for (ServerProcess node : kafka.running.values()) {
       simulation.require(
-          !node.isRegistered || kafka.hasQuorum(node), "the quorum doesn't serve " + node.pod);
+          !node.isRegistered
+              || kafka.hasQuorum(node)
+              || withoutQuorum.contains(node.pod)
+              || (isDeletion && node.isController()),
+          "the quorum doesn't serve " + node.pod);
     }
     for (ServerProcess node :
         kafka.processes(one -> protectedNodes.contains(one.pod) && !atStart.contains(one))) {

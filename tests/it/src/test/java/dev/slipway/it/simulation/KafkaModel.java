@@ -44,6 +44,29 @@ final class KafkaModel {
           "unclean.leader.election.enable",
           "false");
 
+  static final String FETCHERS = "num.replica.fetchers";
+  static final String CLEANER_BUFFER = "log.cleaner.dedupe.buffer.size";
+
+  /** The settings of brokers that the model reports without a value in a file. */
+  static final Map<String, String> BROKER_DEFAULTS =
+      Map.of(
+          "queued.max.requests",
+          "500",
+          "log.retention.hours",
+          "168",
+          "log.cleanup.policy",
+          "delete",
+          FETCHERS,
+          "1",
+          CLEANER_BUFFER,
+          "134217728");
+
+  /** The names of the pods whose voters don't follow their leader until they restart. */
+  final Set<String> laggingVoters = new HashSet<>();
+
+  /** The names of the pods whose brokers have a new volume, and haven't started with it. */
+  final Set<String> empty = new HashSet<>();
+
   final Map<String, ServerProcess> running = new TreeMap<>();
 
   /** The names of the pods whose brokers don't catch up. */
@@ -77,6 +100,12 @@ final class KafkaModel {
 
   void start(ServerProcess process) {
     running.put(process.pod, process);
+    laggingVoters.remove(process.pod);
+    if (empty.remove(process.pod)) {
+      partitions()
+          .filter(partition -> partition.dependsOn(process.id()))
+          .forEach(partition -> partition.isTruncated = true);
+    }
     if (process.isController() && voters.isEmpty()) {
       voters.addAll(process.members());
       features.put("metadata.version", process.metadataVersion());
@@ -152,21 +181,28 @@ final class KafkaModel {
   private boolean hasMajority(ServerProcess server) {
     Set<Integer> members = server.members();
     return members.isEmpty()
-        || 2 * processes(other -> other.isZooKeeper() && members.contains(other.id())).size()
+        || 2
+                * processes(
+                        other ->
+                            other.isZooKeeper() && members.contains(other.id()) && follows(other))
+                    .size()
             > members.size();
   }
 
   /** Returns the leader of ZooKeeper. The server with the highest id wins an election. */
   OptionalInt leadingServer() {
     OptionalInt leader =
-        elected(processes(process -> process.isZooKeeper() && hasMajority(process)), leadingServer);
+        elected(
+            processes(process -> process.isZooKeeper() && hasMajority(process) && follows(process)),
+            leadingServer);
     leadingServer = leader.orElse(-1);
     return leader;
   }
 
   OptionalInt leadingController() {
     List<ServerProcess> members =
-        processes(process -> process.isController() && voters.contains(process.id()));
+        processes(
+            process -> process.isController() && voters.contains(process.id()) && follows(process));
     OptionalInt leader =
         2 * members.size() > voters.size()
             ? elected(members, leadingController)
@@ -212,11 +248,41 @@ final class KafkaModel {
     return settings;
   }
 
+  /** Checks whether a voter has the latest metadata. */
+  boolean follows(ServerProcess voter) {
+    return !laggingVoters.contains(voter.pod);
+  }
+
+  /** Checks whether a broker needs more than its heap, which is 512 MiB. */
+  boolean exhaustsHeap(ServerProcess process) {
+    return process.isBroker()
+        && Long.parseLong(settings(process).getOrDefault(CLEANER_BUFFER, "0")) >= 512L << 20;
+  }
+
+  /** Checks whether the agent in a broker with a new volume delays its start. */
+  boolean isHeldBack(ServerProcess process) {
+    return empty.contains(process.pod)
+        && process
+            .mounted
+            .getOrDefault("brokers-with-data", "")
+            .lines()
+            .anyMatch(process.pod::equals)
+        && (brokers().isEmpty()
+            || partitions().anyMatch(partition -> partition.dependsOn(process.id())));
+  }
+
   /** Returns the settings of a topic that has none of its own. */
   Map<String, String> topicDefaults() {
-    Map<String, String> ofBroker =
-        brokers().stream().findFirst().map(this::settings).orElse(Map.of());
+    return topicDefaults(brokers().stream().findFirst().map(this::settings).orElse(Map.of()));
+  }
+
+  /** Returns the settings that topics inherit from a broker with these settings. */
+  static Map<String, String> topicDefaults(Map<String, String> ofBroker) {
     Map<String, String> settings = new TreeMap<>(TOPIC_DEFAULTS);
+    Optional.ofNullable(ofBroker.get("log.retention.hours"))
+        .ifPresent(
+            hours ->
+                settings.put("retention.ms", Long.toString(Long.parseLong(hours) * 3_600_000)));
     settings.replaceAll(
         (name, value) -> ofBroker.getOrDefault(name, ofBroker.getOrDefault("log." + name, value)));
     return settings;

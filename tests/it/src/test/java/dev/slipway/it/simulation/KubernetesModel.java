@@ -12,11 +12,14 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -40,6 +43,7 @@ final class KubernetesModel {
   private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
   private static final String NODE_ADDRESSES = "192.0.2.";
   private static final int NODES = 3;
+  private static final String STORAGE_CLASS = "expandable";
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
   private final KubernetesClient client;
@@ -59,11 +63,27 @@ final class KubernetesModel {
   /** The names of the pods that were replaced, once for each time. */
   final List<String> restarted = new ArrayList<>();
 
+  /** The logs of the pods whose containers run, but whose servers don't start. */
+  final Map<String, String> starting = new HashMap<>();
+
+  /** The names of the pods whose servers end until their volumes have grown. */
+  final Set<String> full = new HashSet<>();
+
+  /** The names of the pods whose containers have ended. Their back-off outlasts a test. */
+  final Set<String> crashed = new HashSet<>();
+
+  private final Set<String> heldBack = new HashSet<>();
+  private final Map<String, Integer> containerRestarts = new HashMap<>();
+
+  /** The action after each write of the brokers' files. */
+  Runnable afterNewFiles = () -> {};
+
   private final Set<String> deleted = new HashSet<>();
 
   /** The names of the StatefulSets that were deleted without their pods, and not created again. */
   private final Set<String> orphaning = new HashSet<>();
 
+  boolean growsVolumes = true;
   boolean assignsAddresses = true;
   boolean forwardsConnections = true;
   private int addresses;
@@ -77,8 +97,17 @@ final class KubernetesModel {
   /** A port of a pod. */
   record PodPort(String pod, int port) {}
 
-  /** Creates the Kubernetes nodes that all simulations share. */
+  /** Creates the Kubernetes nodes and the StorageClass that all simulations share. */
   static void createNodes(KubernetesClient client) {
+    StorageClass expandable =
+        new StorageClassBuilder()
+            .withNewMetadata()
+            .withName(STORAGE_CLASS)
+            .endMetadata()
+            .withProvisioner("example.com/model")
+            .withAllowVolumeExpansion()
+            .build();
+    client.resource(expandable).createOr(existing -> expandable);
     for (int number = 1; number <= NODES; number++) {
       Node node =
           new NodeBuilder()
@@ -119,6 +148,11 @@ final class KubernetesModel {
           stop(name);
         }
       }
+      case "configmaps" -> {
+        if (name.endsWith("-broker")) {
+          afterNewFiles.run();
+        }
+      }
       default -> {}
     }
   }
@@ -134,15 +168,78 @@ final class KubernetesModel {
 
   private void stop(String pod) {
     deleted.add(pod);
+    crashed.remove(pod);
+    heldBack.remove(pod);
+    containerRestarts.remove(pod);
     kafka.stop(pod);
+  }
+
+  /** Ends the container of a pod. The next one reads the present files. */
+  void restartContainer(String pod) {
+    kafka.stop(pod);
+    containerRestarts.merge(pod, 1, Integer::sum);
+    report(pod, false);
+  }
+
+  /** Stops the server of a pod that stays, as on a Kubernetes node that has failed. */
+  void failNode(String pod) {
+    pending.add(pod);
+    kafka.stop(pod);
+    report(pod, false);
+  }
+
+  /** Ends the container of a pod, and starts no other one. */
+  void crash(String pod) {
+    crashed.add(pod);
+    restartContainer(pod);
+  }
+
+  /** Replaces the pod of a broker, whose volume is empty afterwards. */
+  void loseVolume(String pod) {
+    removePod(pod);
+    kafka.empty.add(pod);
+  }
+
+  /** Returns the log of a pod whose server doesn't start. */
+  Optional<String> log(String pod) {
+    return heldBack.contains(pod)
+        ? Optional.of(
+            "WARN This broker has a new volume, and waits: it may be the last replica in sync")
+        : Optional.ofNullable(starting.get(pod));
+  }
+
+  private boolean crashServers() {
+    List<ServerProcess> ending =
+        kafka.processes(process -> kafka.exhaustsHeap(process) || full.contains(process.pod));
+    ending.forEach(process -> crash(process.pod));
+    return !ending.isEmpty();
+  }
+
+  private boolean growVolumes() {
+    List<PersistentVolumeClaim> small =
+        claims.values().stream()
+            .filter(
+                claim ->
+                    !claim
+                        .getStatus()
+                        .getCapacity()
+                        .equals(claim.getSpec().getResources().getRequests()))
+            .toList();
+    for (PersistentVolumeClaim claim : small) {
+      claims.put(name(claim), bind(claim));
+      full.removeIf(name(claim)::endsWith);
+    }
+    return !small.isEmpty();
   }
 
   /** Makes the next changes of each controller, and returns whether there were any. */
   boolean step() {
     return List.of(
             assignAddresses(),
+            growsVolumes && growVolumes(),
             reportStatus(),
             startServers(),
+            crashServers(),
             removePods(),
             createPods(),
             collectGarbage())
@@ -253,10 +350,17 @@ final class KubernetesModel {
             .withName(name)
             .withNamespace(namespace)
             .endMetadata()
+            .editSpec()
+            .withStorageClassName(STORAGE_CLASS)
+            .endSpec()
             .build();
+    return bind(client.resource(claim).create());
+  }
+
+  private PersistentVolumeClaim bind(PersistentVolumeClaim claim) {
     String status = "{\"status\":{\"phase\":\"Bound\",\"capacity\":{\"storage\":\"%s\"}}}";
     return client
-        .resource(client.resource(claim).create())
+        .resource(claim)
         .subresource("status")
         .patch(
             MERGE, status.formatted(claim.getSpec().getResources().getRequests().get("storage")));
@@ -281,6 +385,11 @@ final class KubernetesModel {
                 })
             .toList();
     ended.forEach(pod -> removePod(name(pod)));
+    // A pod that is removed and added again later hasn't restarted.
+    ended.stream()
+        .filter(pod -> !pod.isMarkedForDeletion())
+        .map(KubernetesModel::name)
+        .forEach(deleted::remove);
     return !ended.isEmpty();
   }
 
@@ -310,10 +419,13 @@ final class KubernetesModel {
   private boolean startServers() {
     int before = kafka.running.size();
     Map<String, Map<String, String>> read = new HashMap<>();
-    for (Pod pod : pods.values()) {
+    for (Pod pod : List.copyOf(pods.values())) {
       if (!kafka.running.containsKey(name(pod))
           && !pod.isMarkedForDeletion()
-          && !pending.contains(name(pod))) {
+          && !pending.contains(name(pod))
+          && !crashed.contains(name(pod))
+          && !starting.containsKey(name(pod))
+          && fitsOnNode(pod)) {
         String image = pod.getSpec().getContainers().get(0).getImage();
         ServerProcess process =
             new ServerProcess(
@@ -321,7 +433,12 @@ final class KubernetesModel {
                 image.substring(image.lastIndexOf(':') + 1),
                 read.computeIfAbsent(name(pod).replaceFirst("\\d+$", ""), first -> files(pod)),
                 () -> files(pod));
-        if (process.isConfigured()) {
+        if (kafka.isHeldBack(process)) {
+          if (heldBack.add(process.pod)) {
+            report(process.pod, false);
+          }
+        } else if (process.isConfigured()) {
+          heldBack.remove(process.pod);
           kafka.start(process);
         }
       }
@@ -354,29 +471,47 @@ final class KubernetesModel {
     return files;
   }
 
-  /** Reports the pods that are ready, and those that run and will stay unready. */
+  /** Checks whether a pod requests fewer than the 100 processors of a Kubernetes node. */
+  private static boolean fitsOnNode(Pod pod) {
+    Quantity cpu = pod.getSpec().getContainers().get(0).getResources().getRequests().get("cpu");
+    return cpu == null || cpu.getNumericalAmount().intValue() < 100;
+  }
+
+  /**
+   * Reports the pods that are ready, those that run and will stay unready, and voters without a
+   * quorum.
+   */
   private boolean reportStatus() {
     boolean changes = false;
     for (ServerProcess process : kafka.running.values()) {
       Pod pod = Objects.requireNonNull(pods.get(process.pod));
       boolean isReady = kafka.isReady(process);
-      if (isReady
-          ? !PodHealth.isReady(pod)
-          : kafka.lagging.contains(process.pod) && !PodHealth.runs(pod)) {
-        String status =
-            """
-            {"status":{"phase":"Running","hostIP":"%s","conditions":[{"type":"Ready","status":"%s"}],
-            "containerStatuses":[{"name":"%s","ready":%s,"restartCount":0,"image":"","imageID":"","state":{"running":{}}}]}}"""
-                .formatted(
-                    pod.getSpec().getNodeName().replace("node", NODE_ADDRESSES),
-                    isReady ? "True" : "False",
-                    pod.getSpec().getContainers().get(0).getName(),
-                    isReady);
-        pods.put(process.pod, client.resource(pod).subresource("status").patch(MERGE, status));
+      if (PodHealth.isReady(pod)
+          ? !process.isBroker() && !kafka.hasQuorum(process)
+          : isReady || (kafka.lagging.contains(process.pod) && !PodHealth.runs(pod))) {
+        report(process.pod, isReady);
         changes = true;
       }
     }
     return changes;
+  }
+
+  private void report(String name, boolean isReady) {
+    Pod pod = Objects.requireNonNull(pods.get(name));
+    String status =
+        """
+        {"status":{"phase":"Running","hostIP":"%s","conditions":[{"type":"Ready","status":"%s"}],
+        "containerStatuses":[{"name":"%s","ready":%s,"restartCount":%d,"image":"","imageID":"","state":%s}]}}"""
+            .formatted(
+                pod.getSpec().getNodeName().replace("node", NODE_ADDRESSES),
+                isReady ? "True" : "False",
+                pod.getSpec().getContainers().get(0).getName(),
+                isReady,
+                containerRestarts.getOrDefault(name, 0),
+                crashed.contains(name)
+                    ? "{\"waiting\":{\"reason\":\"CrashLoopBackOff\"}}"
+                    : "{\"running\":{}}");
+    pods.put(name, client.resource(pod).subresource("status").patch(MERGE, status));
   }
 
   /** Returns the names of the objects that the model watches. */

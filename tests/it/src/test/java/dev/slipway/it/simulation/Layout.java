@@ -38,4 +38,15 @@ enum Layout {
         .inNamespace(namespace)
         .build();
   }
+
+  /** Returns the name of a pod of the quorum. */
+  String voter(int ordinal) {
+    return CLUSTER
+        + switch (this) {
+          case ZOOKEEPER -> "-zookeeper-";
+          case DEDICATED -> "-controller-";
+          case COMBINED -> "-broker-";
+        }
+        + ordinal;
+  }
 }

@@ -67,6 +67,7 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.admin.UpdateFeaturesResult;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicCollection;
@@ -177,7 +178,8 @@ final class ModelAdmin {
           result(ListPartitionReassignmentsResult.class, this::reassignments);
       case "alterPartitionReassignments" ->
           results(AlterPartitionReassignmentsResult.class, as(arguments[0]), this::reassign);
-      case "electLeaders" -> result(ElectLeadersResult.class, () -> elect(as(arguments[1])));
+      case "electLeaders" ->
+          result(ElectLeadersResult.class, () -> elect(as(arguments[0]), as(arguments[1])));
       case "describeLogDirs" ->
           create(
               DescribeLogDirsResult.class,
@@ -355,20 +357,26 @@ final class ModelAdmin {
   private void reassign(TopicPartition key, Optional<NewPartitionReassignment> request) {
     List<Integer> target = request.orElseThrow().targetReplicas();
     TopicModel.Partition partition = partition(key);
-    if (!target.stream()
-        .allMatch(
-            id -> kafka.isLedByKraft ? kafka.known.contains(id) : kafka.broker(id).isPresent())) {
+    if (!partition.replicas.containsAll(target)
+        && !target.stream()
+            .allMatch(
+                id ->
+                    kafka.isLedByKraft ? kafka.known.contains(id) : kafka.broker(id).isPresent())) {
       throw new InvalidReplicaAssignmentException(target.toString());
     }
     partition.reassign(target);
   }
 
-  private Map<TopicPartition, Optional<Throwable>> elect(Set<TopicPartition> keys) {
+  private Map<TopicPartition, Optional<Throwable>> elect(
+      ElectionType type, Set<TopicPartition> keys) {
     Map<TopicPartition, Optional<Throwable>> errors = new HashMap<>();
     for (TopicPartition key : keys) {
       TopicModel.Partition partition = partition(key);
       int preferred = partition.replicas.get(0);
-      if (partition.leader == preferred) {
+      if (type == ElectionType.UNCLEAN && partition.leader < 0) {
+        partition.electUnclean(nodes().stream().map(Node::id).toList());
+        errors.put(key, Optional.empty());
+      } else if (partition.leader == preferred || type == ElectionType.UNCLEAN) {
         errors.put(key, Optional.of(new ElectionNotNeededException(key.toString())));
       } else if (partition.inSync.contains(preferred) && kafka.broker(preferred).isPresent()) {
         partition.leader = preferred;
@@ -395,7 +403,9 @@ final class ModelAdmin {
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG, kafka.dynamic(resource.name()));
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, kafka.dynamic(""));
       sources.put(ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, broker(resource).file);
-      sources.put(ConfigEntry.ConfigSource.DEFAULT_CONFIG, Map.of("queued.max.requests", "500"));
+      Map<String, String> defaults = new TreeMap<>(KafkaModel.BROKER_DEFAULTS);
+      defaults.put(ServerProcess.PROTOCOL, broker(resource).release());
+      sources.put(ConfigEntry.ConfigSource.DEFAULT_CONFIG, defaults);
     }
     Map<String, List<ConfigEntry.ConfigSynonym>> synonyms = new TreeMap<>();
     sources.forEach(
@@ -427,6 +437,9 @@ final class ModelAdmin {
         isTopic ? topic(resource.name()).settings : kafka.dynamic(resource.name());
     Optional<ServerProcess> broker =
         isTopic || resource.isDefault() ? Optional.empty() : Optional.of(broker(resource));
+    changes.stream()
+        .filter(change -> change.configEntry().name().equals(KafkaModel.FETCHERS))
+        .forEach(change -> requireStep(change, broker.orElseGet(() -> kafka.brokers().get(0))));
     for (AlterConfigOp change : changes) {
       String name = change.configEntry().name();
       if (change.opType() == AlterConfigOp.OpType.DELETE) {
@@ -441,6 +454,19 @@ final class ModelAdmin {
       if (name.endsWith("ssl.keystore.location")) {
         broker.ifPresent(process -> process.mounted = process.volumes.get());
       }
+    }
+  }
+
+  /** Refuses a number of threads below half or above twice the present one. */
+  private void requireStep(AlterConfigOp change, ServerProcess broker) {
+    int now = Integer.parseInt(kafka.settings(broker).getOrDefault(KafkaModel.FETCHERS, "1"));
+    int next =
+        Integer.parseInt(
+            change.opType() == AlterConfigOp.OpType.DELETE
+                ? broker.file.getOrDefault(KafkaModel.FETCHERS, "1")
+                : change.configEntry().value());
+    if (next < now / 2 || next > now * 2) {
+      throw new InvalidRequestException("threads can't change from " + now + " to " + next);
     }
   }
 

@@ -197,6 +197,9 @@ class ModelContractTest {
             "set for all",
             admin -> admin.changeAll(Map.of(RETENTION, Optional.of("7000000")), LIMIT)),
         request(
+            "too many threads",
+            admin -> admin.changeAll(Map.of(KafkaModel.FETCHERS, Optional.of("3")), LIMIT)),
+        request(
             "set for one",
             admin -> admin.change(1, Map.of("num.replica.fetchers", Optional.of("2")), LIMIT)),
         request(

@@ -15,6 +15,7 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.probe.ServerStatus;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
 import dev.slipway.verify.internal.request.KafkaRequests;
@@ -25,11 +26,13 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.acl.AclBinding;
@@ -85,7 +88,11 @@ record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests 
               voters.stream()
                   .filter(
                       id ->
-                          kafka().processes(one -> one.isController() && one.id() == id).isEmpty())
+                          kafka()
+                              .processes(
+                                  one ->
+                                      one.isController() && one.id() == id && kafka().follows(one))
+                              .isEmpty())
                   .toList(),
               ids.stream().filter(id -> !voters.contains(id)).toList(),
               voters.stream().filter(id -> !ids.contains(id)).toList(),
@@ -104,7 +111,9 @@ record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests 
           String mode =
               kafka().leadingServer().equals(OptionalInt.of(server)) ? "leader" : "follower";
           return new ServerStatus(
-              kafka().hasQuorum(process) ? "Mode: " + mode : "not currently serving");
+              kafka().hasQuorum(process) && kafka().follows(process)
+                  ? "Mode: " + mode
+                  : "not currently serving");
         });
   }
 
@@ -205,6 +214,24 @@ record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests 
         acl.entry().host(),
         acl.entry().operation().code(),
         acl.entry().permissionType().code());
+  }
+
+  @Override
+  public Map<PartitionReplicas, Long> endOffsets(int broker, List<PartitionReplicas> partitions)
+      throws IOException {
+    return simulation.read(
+        () -> {
+          int id = broker(broker).id();
+          return partitions.stream()
+              .collect(
+                  Collectors.toMap(
+                      one -> one,
+                      one ->
+                          Objects.requireNonNull(kafka().topics.get(one.topic()))
+                              .partitions
+                              .get(one.partition())
+                              .endOffset(id)));
+        });
   }
 
   @Override

@@ -9,11 +9,13 @@ import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -42,7 +44,42 @@ enum Pair {
   MIGRATION(spec -> spec, Pair::withKraft, Layout.ZOOKEEPER),
   ROLLBACK(Pair::withKraft, spec -> spec, Layout.ZOOKEEPER),
   DELETION(spec -> spec, spec -> spec),
-  TAKEOVER(ForeignRelease::adopted, ForeignRelease::adopted);
+  TAKEOVER(ForeignRelease::adopted, ForeignRelease::adopted),
+  /** The brokers have started with one day and one fetcher, and run with other values. */
+  REMOVED_SETTINGS(
+      spec ->
+          setting(
+              setting(inheriting(spec), "log.retention.ms", "2592000000"),
+              KafkaModel.FETCHERS,
+              "4"),
+      Pair::inheriting,
+      Layout.DEDICATED),
+  ADDED_RETENTION(
+      Pair::inheriting,
+      spec -> setting(inheriting(spec), "log.retention.ms", "3600000"),
+      Layout.COMBINED),
+  RETENTION_TO_TOPIC(
+      Pair::inheriting,
+      spec ->
+          audit(
+              setting(inheriting(spec), "log.retention.hours", "24"),
+              Map.of("retention.ms", "604800000")),
+      Layout.ZOOKEEPER),
+  DURABILITY_TO_TOPIC(Pair::inheriting, Pair::withWeakDefaults, Layout.COMBINED),
+  COMPACTION(
+      spec -> spec, spec -> audit(spec, Map.of("cleanup.policy", "compact")), Layout.COMBINED),
+  BUFFER(
+      spec -> spec, spec -> setting(spec, KafkaModel.CLEANER_BUFFER, "67108864"), Layout.DEDICATED),
+  IMAGE(
+      spec -> version(spec, "3.8.1"),
+      spec ->
+          cluster(version(spec, "3.8.1")).kafka(kafka -> kafka.image("apache/kafka:3.9.2")).build(),
+      Layout.ZOOKEEPER,
+      Layout.COMBINED),
+  LARGER_VOLUMES(
+      spec -> spec,
+      spec -> cluster(spec).kafka(kafka -> kafka.storage(persistent("2Gi"))).build(),
+      Layout.COMBINED);
 
   @SuppressWarnings("ImmutableEnumChecker")
   final UnaryOperator<ClusterSpec> before;
@@ -73,6 +110,9 @@ enum Pair {
       target.deploy(base).close();
       target.holdBeforeFinalizing().deploy(before.apply(base)).close();
     } else if (this != CREATION) {
+      if (this == REMOVED_SETTINGS) {
+        target.deploy(base).close();
+      }
       target.deploy(before.apply(base)).close();
     }
     return this == DELETION
@@ -99,6 +139,79 @@ enum Pair {
   /** Returns the layout with which every run tests this pair. The pairs take turns. */
   Layout usualLayout() {
     return layouts.get(List.of(values()).indexOf(this) % layouts.size());
+  }
+
+  /**
+   * Checks whether a deployment can lead back. {@link #MIGRATION} is the way back of a rollback.
+   */
+  boolean hasFormerSpec() {
+    return !Set.of(CREATION, DELETION, TAKEOVER, ROLLBACK).contains(this);
+  }
+
+  boolean changesSettings() {
+    return Set.of(
+            DYNAMIC_SETTINGS,
+            STATIC_SETTINGS,
+            REMOVED_SETTINGS,
+            ADDED_RETENTION,
+            RETENTION_TO_TOPIC,
+            DURABILITY_TO_TOPIC,
+            BUFFER)
+        .contains(this);
+  }
+
+  /** Checks whether running brokers can make all changes of topics while a deployment waits. */
+  boolean changesTopicsEarly() {
+    return this != COMPACTION;
+  }
+
+  /** Returns a specification whose brokers and topic {@code audit} have Kafka's defaults. */
+  private static ClusterSpec inheriting(ClusterSpec spec) {
+    return audit(
+        spec.toBuilder()
+            .kafka(
+                KafkaSpec.builder()
+                    .brokers(3)
+                    .storage(spec.kafka().storage())
+                    .topic(spec.kafka().topics().get(0))
+                    .build())
+            .build(),
+        Map.of());
+  }
+
+  private static ClusterSpec audit(ClusterSpec spec, Map<String, String> settings) {
+    return cluster(spec)
+        .kafka(
+            kafka ->
+                kafka.topic(
+                    "audit",
+                    topic -> {
+                      topic.partitions(1);
+                      settings.forEach(topic::setting);
+                    }))
+        .build();
+  }
+
+  private static ClusterSpec withWeakDefaults(ClusterSpec spec) {
+    return audit(
+        cluster(inheriting(spec))
+            .kafka(
+                kafka ->
+                    kafka
+                        .setting(KafkaModel.MINIMUM, "1")
+                        .setting("unclean.leader.election.enable", "true")
+                        .setting("log.retention.bytes", "2000000000")
+                        .setting("log.cleanup.policy", "compact,delete"))
+            .build(),
+        Map.of(
+            KafkaModel.MINIMUM,
+            "2",
+            "unclean.leader.election.enable",
+            "false",
+            "retention.bytes",
+            "-1",
+            "cleanup.policy",
+            "delete"));
   }
 
   boolean addsLoadBalancers() {

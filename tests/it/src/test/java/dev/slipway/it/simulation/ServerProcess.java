@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The running server of a pod, with the files that it has read at its start. */
 final class ServerProcess {
+  static final String PROTOCOL = "inter.broker.protocol.version";
+
   final String pod;
   final String version;
   final Map<String, String> file = new TreeMap<>();
@@ -96,5 +98,10 @@ final class ServerProcess {
     return version.startsWith("3.8")
         ? (short) 20
         : version.startsWith("3.9") ? (short) 21 : (short) 30;
+  }
+
+  /** Returns its version without the patch release. */
+  String release() {
+    return version.substring(0, 3);
   }
 }

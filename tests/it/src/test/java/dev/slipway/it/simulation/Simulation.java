@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,7 +44,8 @@ final class Simulation implements AutoCloseable {
   private final List<String> events = new ArrayList<>();
   private final Set<String> violations = new LinkedHashSet<>();
   private final Thread models = new Thread(this::runModels, "simulation");
-  private Runnable invariants = () -> {};
+  private Invariants invariants;
+  private Runnable observer = () -> {};
   private volatile Stopwatch sinceRequest = Stopwatch.start();
   private volatile Stopwatch sinceEvent = Stopwatch.start();
   private boolean isSettled = true;
@@ -53,6 +55,7 @@ final class Simulation implements AutoCloseable {
     this.client = client;
     this.namespace = namespace;
     this.kubernetes = new KubernetesModel(client, namespace, kafka);
+    this.invariants = new Invariants(this, false, List.of());
   }
 
   static Simulation start(KubernetesClient client) {
@@ -80,7 +83,7 @@ final class Simulation implements AutoCloseable {
     isSettled = !kafka.step() && !kubernetes.step();
     if (!isSettled) {
       sinceEvent = Stopwatch.start();
-      invariants.run();
+      check();
     }
   }
 
@@ -95,7 +98,7 @@ final class Simulation implements AutoCloseable {
   synchronized <T> T event(String name, Supplier<T> event) {
     events.add(name);
     T result = event.get();
-    invariants.run();
+    check();
     noteRequest();
     sinceEvent = Stopwatch.start();
     isSettled = false;
@@ -103,11 +106,18 @@ final class Simulation implements AutoCloseable {
     return result;
   }
 
+  private void check() {
+    invariants.check();
+    observer.run();
+  }
+
+  /** Makes a change by hand, or causes a fault. An outage that it causes is no violation. */
   void change(String name, Runnable change) {
     event(
         name,
         () -> {
           change.run();
+          invariants.acceptOutages();
           return true;
         });
   }
@@ -154,9 +164,27 @@ final class Simulation implements AutoCloseable {
     }
   }
 
-  synchronized void checkAfterEachEvent(Runnable check) {
+  /** Adds the invariants of a change between two specifications, in either direction. */
+  void expect(ClusterSpec before, ClusterSpec after) {
+    install(false, before, after);
+  }
+
+  synchronized Invariants install(boolean isDeletion, ClusterSpec before, ClusterSpec after) {
+    invariants = new Invariants(this, isDeletion, List.of(before, after));
     events.clear();
-    invariants = check;
+    invariants.acceptOutages();
+    check();
+    return invariants;
+  }
+
+  /** Keeps only the invariants that hold while a cluster is deleted with its volumes. */
+  synchronized void expectDeletionWithVolumes() {
+    invariants = new Invariants(this, true, List.of());
+  }
+
+  /** Runs an action after each event, besides the invariants. */
+  synchronized void checkAfterEachEvent(Runnable check) {
+    observer = check;
     check.run();
   }
 
@@ -173,10 +201,12 @@ final class Simulation implements AutoCloseable {
         .isEmpty();
   }
 
+  /** Ends the simulation, and fails if an invariant was violated. */
   @Override
   public synchronized void close() {
     isClosed = true;
     notifyAll();
     kubernetes.close();
+    assertThat(violations).as("violations").isEmpty();
   }
 }

@@ -54,7 +54,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("api-server")
 class SimulationTest {
   private static final int SEEDS = 10;
-  private static final int SEEDS_OF_RELEASE = 200;
+  private static final int SEEDS_OF_RELEASE = 100;
+  private static final int SEEDS_OF_ALL_LAYOUTS = 200;
+  private static final long PAIRS = Stream.of(Pair.values()).filter(Pair::hasFormerSpec).count();
 
   @RegisterExtension
   static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
@@ -92,6 +94,14 @@ class SimulationTest {
             new Case(Pair.TOPICS, Layout.COMBINED, Condition.BROKER_LAGS, Fault.NONE),
             new Case(Pair.DYNAMIC_SETTINGS, Layout.COMBINED, Condition.BROKER_DOWN, Fault.NONE),
             new Case(Pair.USERS, Layout.ZOOKEEPER, Condition.BROKER_DOWN, Fault.NONE),
+            new Case(Pair.IMAGE, Layout.ZOOKEEPER, Condition.HEALTHY, Fault.NONE),
+            new Case(Pair.DURABILITY_TO_TOPIC, Layout.COMBINED, Condition.BROKER_DOWN, Fault.NONE),
+            new Case(
+                Pair.ADDED_RETENTION,
+                Layout.COMBINED,
+                Condition.CONTAINER_RESTARTS,
+                Fault.NONE,
+                Course.TAKEN_BACK),
             new Case(
                 Pair.TOPICS,
                 Layout.COMBINED,
@@ -111,13 +121,36 @@ class SimulationTest {
   @TestFactory
   @Repeat
   Stream<DynamicTest> keepsInvariantsInEachCondition() {
-    return tests(Cases.all().stream());
+    return tests(Cases.all().stream().filter(one -> one.layout() == one.pair().usualLayout()));
+  }
+
+  @TestFactory
+  @Repeat
+  Stream<DynamicTest> keepsInvariantsInOtherLayouts() {
+    return Stream.concat(
+        tests(Cases.all().stream().filter(one -> one.layout() != one.pair().usualLayout())),
+        seeds(LongStream.range(SEEDS_OF_RELEASE, SEEDS_OF_ALL_LAYOUTS)));
   }
 
   @TestFactory
   @Repeat
   Stream<DynamicTest> keepsInvariantsWithMoreFaults() {
     return seeds(LongStream.range(SEEDS, SEEDS_OF_RELEASE));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> takesBackEachKindOfKilledChange() {
+    return waysBack(LongStream.range(0, PAIRS));
+  }
+
+  @TestFactory
+  @Repeat
+  Stream<DynamicTest> takesBackChangesInOtherConditions() {
+    return waysBack(LongStream.range(PAIRS, 3 * PAIRS));
+  }
+
+  private static Stream<DynamicTest> waysBack(LongStream seeds) {
+    return seeds.mapToObj(seed -> dynamicTest("way back " + seed, () -> CASES.runBack(seed)));
   }
 
   private static Stream<DynamicTest> tests(Stream<Case> cases) {
@@ -303,6 +336,7 @@ class SimulationTest {
                           .topic("invoices", topic -> topic.setting("cleanup.policy", "compact")))
               .build();
 
+      simulation.expect(spec, other);
       Caller waiting = new Caller(simulation);
       Future<?> call = waiting.begin(target -> target.deploy(other).close());
       Until.met(() -> ClusterState.of(simulation).topics().containsKey("invoices"));
@@ -467,6 +501,9 @@ class SimulationTest {
 
       target.deploy(three).close();
       assertThat(spread.apply(0)).containsExactly("DoNotSchedule");
+      assertThat(target.manifests(three).toYaml())
+          .contains("ScheduleAnyway")
+          .doesNotContain("DoNotSchedule");
       assertThat(target.diff(three).isEmpty()).isTrue();
       assertThat(simulation.kubernetes.restarted).isEmpty();
 

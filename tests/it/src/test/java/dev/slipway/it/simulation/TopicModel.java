@@ -20,6 +20,31 @@ final class TopicModel {
     final List<Integer> adding = new ArrayList<>();
     int leader = -1;
 
+    /** A marker that replicas have discarded records, since their leader lacked them. */
+    boolean isTruncated;
+
+    /** The brokers in the order in which they have left the replicas in sync. */
+    private final List<Integer> left = new ArrayList<>();
+
+    /** Checks whether a broker is the last replica in sync, and there are other replicas. */
+    boolean dependsOn(int broker) {
+      return replicas.size() > 1 && inSync.equals(Set.of(broker));
+    }
+
+    /** Returns the end offset of a replica that is out of sync. */
+    long endOffset(int broker) {
+      return left.lastIndexOf(broker) + 1L;
+    }
+
+    /** Elects the first replica among these brokers, although it is out of sync. */
+    void electUnclean(List<Integer> brokers) {
+      List<Integer> running = replicas.stream().filter(brokers::contains).toList();
+      leader = running.get(0);
+      isTruncated |= running.stream().anyMatch(other -> endOffset(other) > endOffset(leader));
+      inSync.clear();
+      inSync.add(leader);
+    }
+
     void reassign(List<Integer> brokers) {
       replicas.removeAll(adding);
       adding.clear();
@@ -42,6 +67,7 @@ final class TopicModel {
       }
       if (inSync.size() > 1) {
         inSync.remove(broker);
+        left.add(broker);
         elect(inSync);
       }
     }

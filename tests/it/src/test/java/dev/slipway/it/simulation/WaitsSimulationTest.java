@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
@@ -232,6 +233,13 @@ class WaitsSimulationTest {
   private static void deploysAfter(Simulation simulation, ClusterSpec spec, BooleanSupplier state)
       throws Exception {
     Caller caller = new Caller(simulation, LIMIT);
+    if (simulation.kubernetes.unreachable.isEmpty()
+        && !caller.target.clusters(simulation.namespace).isEmpty()) {
+      try (KubernetesDeployment running =
+          caller.target.attach(Layout.CLUSTER, simulation.namespace)) {
+        simulation.expect(running.spec(), spec);
+      }
+    }
     Future<Optional<RuntimeException>> call = caller.begin(target -> target.deploy(spec).close());
     Until.met(() -> call.isDone() || simulation.read(state::getAsBoolean));
     assertThat(call.isDone() ? List.of(call.get()) : List.of()).as("the end of the call").isEmpty();

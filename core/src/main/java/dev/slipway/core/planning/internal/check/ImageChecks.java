@@ -1,6 +1,8 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.image.KafkaImage;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.model.ConsumerLagSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -34,6 +36,18 @@ final class ImageChecks {
     if (inputs.facts() instanceof KubernetesFacts) {
       KafkaSpec kafka = inputs.spec().kafka();
       if (Version.of(kafka.version()).isPresent()) {
+        kafka
+            .image()
+            .flatMap(KafkaImage::version)
+            .filter(tagged -> !Optional.of(tagged).equals(BrokerProtocol.of(kafka.version())))
+            .ifPresent(
+                tagged ->
+                    problems.warning(
+                        ProblemCode.IMAGE_OF_OTHER_VERSION,
+                        "kafka.image",
+                        kafka.image().orElseThrow(),
+                        "an image of Kafka " + kafka.version() + ", as in kafka.version",
+                        "set version(...) to the version in the image"));
         published(
             "kafka.version",
             kafka.version(),

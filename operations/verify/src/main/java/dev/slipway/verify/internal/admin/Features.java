@@ -1,8 +1,10 @@
 package dev.slipway.verify.internal.admin;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.verify.internal.existing.KafkaReleases;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
 import java.time.Duration;
@@ -36,11 +38,12 @@ final class Features {
    * disabled. {@code kraft.version} is left out, since a static quorum would become a dynamic one
    * that only Kafka's tools can change (KAFKA-18979).
    *
+   * @param highest the level of {@code metadata.version} that is not exceeded
    * @param before an action that runs after the dry run and before the change
    */
-  FeatureChange raise(Duration timeout, Runnable before) {
+  FeatureChange raise(short highest, Duration timeout, Runnable before) {
     FeatureMetadata now = kafka.await(kafka.admin().describeFeatures().featureMetadata());
-    Map<String, Short> behind = behind(now);
+    Map<String, Short> behind = behind(now, highest);
     if (!behind.containsKey(DefaultFeatures.METADATA)) {
       return new FeatureChange(List.of(), Optional.empty());
     }
@@ -83,9 +86,11 @@ final class Features {
     }
   }
 
-  private static Map<String, Short> behind(FeatureMetadata now) {
+  private static Map<String, Short> behind(FeatureMetadata now, short highest) {
     Map<String, Short> supported = new TreeMap<>();
     now.supportedFeatures().forEach((feature, range) -> supported.put(feature, range.maxVersion()));
+    supported.computeIfPresent(
+        DefaultFeatures.METADATA, (feature, level) -> (short) Math.min(level, highest));
     Map<String, Short> behind = new TreeMap<>();
     DefaultFeatures.of(supported)
         .forEach(
@@ -107,5 +112,16 @@ final class Features {
         new UpdateFeaturesOptions().validateOnly(rehearse).timeoutMs(TimeLimit.millis(timeout));
     return Response.await(
         kafka.admin().updateFeatures(updates, options).all(), Deadline.exact(timeout));
+  }
+
+  Optional<ClusterAdmin.Versions> versions() {
+    FeatureMetadata now = kafka.await(kafka.admin().describeFeatures().featureMetadata());
+    return Optional.ofNullable(now.finalizedFeatures().get(DefaultFeatures.METADATA))
+        .flatMap(used -> KafkaReleases.known(used.maxVersionLevel()))
+        .flatMap(
+            finalized ->
+                Optional.ofNullable(now.supportedFeatures().get(DefaultFeatures.METADATA))
+                    .flatMap(range -> KafkaReleases.known(range.maxVersion()))
+                    .map(running -> new ClusterAdmin.Versions(finalized, running)));
   }
 }

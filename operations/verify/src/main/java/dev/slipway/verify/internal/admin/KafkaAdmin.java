@@ -1,5 +1,6 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.time.Deadline;
@@ -14,6 +15,7 @@ import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
+import dev.slipway.verify.internal.existing.KafkaReleases;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
@@ -162,22 +164,27 @@ public final class KafkaAdmin implements ClusterAdmin {
                     Integer.parseInt(resource.name()),
                     keys.stream()
                         .flatMap(key -> Stream.ofNullable(config.get(key)))
-                        .filter(entry -> entry.value() != null)
+                        .filter(entry -> entry.value() != null || inFile(entry).isPresent())
                         .collect(Collectors.toMap(ConfigEntry::name, KafkaAdmin::inForce))));
     return found;
   }
 
   private static SettingInForce inForce(ConfigEntry entry) {
+    // A dynamic value of a synonym can leave a setting of the file without a value.
     return new SettingInForce(
-        entry.value(),
+        Optional.ofNullable(entry.value()).or(() -> inFile(entry)).orElseThrow(),
         isOfOneBroker(entry),
-        entry.synonyms().stream()
-            // Other synonyms are settings with a different name that also affect this one.
-            .filter(other -> other.name().equals(entry.name()))
-            .filter(other -> other.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG)
-            .map(ConfigEntry.ConfigSynonym::value)
-            .filter(Objects::nonNull)
-            .findFirst());
+        inFile(entry));
+  }
+
+  private static Optional<String> inFile(ConfigEntry entry) {
+    return entry.synonyms().stream()
+        // Other synonyms are settings with a different name that also affect this one.
+        .filter(other -> other.name().equals(entry.name()))
+        .filter(other -> other.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG)
+        .map(ConfigEntry.ConfigSynonym::value)
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   @Override
@@ -271,8 +278,13 @@ public final class KafkaAdmin implements ClusterAdmin {
     settings.forEach(
         (topic, names) ->
             changes.put(topic, names.stream().collect(Collectors.toMap(name -> name, value))));
-    new TopicWriter(kafka.eachWithin(Timeout.exact(timeout)))
-        .configure(changes)
+    new KafkaAdmin(kafka.eachWithin(Timeout.exact(timeout))).configureTopics(changes);
+  }
+
+  @Override
+  public void configureTopics(Map<String, Map<String, Optional<String>>> settings) {
+    new TopicWriter(kafka)
+        .configure(settings)
         .forEach(
             (topic, response) -> {
               if (!response.is(UnknownTopicOrPartitionException.class)) {
@@ -282,9 +294,28 @@ public final class KafkaAdmin implements ClusterAdmin {
   }
 
   @Override
+  public Optional<Versions> versions() {
+    return new Features(kafka).versions();
+  }
+
+  @Override
+  public Map<String, String> topicsInterruptedBy(Collection<Integer> brokers) {
+    return new FaultTolerance(kafka).interrupted(brokers::contains);
+  }
+
+  @Override
   public FeatureChange finishUpgrade(Duration timeout, Runnable before) {
+    return raiseFeatures(Short.MAX_VALUE, timeout, before);
+  }
+
+  @Override
+  public FeatureChange finishUpgrade(BrokerProtocol latest, Duration timeout, Runnable before) {
+    return raiseFeatures(KafkaReleases.lastLevel(latest), timeout, before);
+  }
+
+  private FeatureChange raiseFeatures(short highest, Duration timeout, Runnable before) {
     try {
-      return Response.of(() -> new Features(kafka).raise(timeout, before))
+      return Response.of(() -> new Features(kafka).raise(highest, timeout, before))
           .get("features can't be upgraded");
     } catch (LinkageError e) {
       throw new IllegalStateException("upgrading features requires kafka-clients 3.3 or later", e);

@@ -75,7 +75,9 @@ record RestartCheck(KafkaRequests kafka) {
     boolean replica = partition.replicas().stream().anyMatch(node -> node.id() == broker);
     int needed = Math.min(minimum, partition.replicas().size() - 1);
     long left = partition.isr().stream().filter(node -> node.id() != broker).count();
-    return !replica || left >= needed
+    // The restart of a replica that is out of sync takes nothing away, and may repair it.
+    boolean isBehind = left > 0 && left == partition.isr().size();
+    return !replica || isBehind || left >= needed
         ? Optional.empty()
         : Optional.of(
             topic

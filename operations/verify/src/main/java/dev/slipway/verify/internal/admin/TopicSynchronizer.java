@@ -192,7 +192,9 @@ final class TopicSynchronizer {
                     .forEach(
                         (name, value) -> {
                           ConfigEntry present = response.get().get(name);
-                          if (present == null || !value.equals(present.value())) {
+                          if (present == null
+                              || !TopicReader.isOwn(present)
+                              || !value.equals(present.value())) {
                             changes
                                 .computeIfAbsent(topic, first -> new TreeMap<>())
                                 .put(name, Optional.of(value));

@@ -1,5 +1,6 @@
 package dev.slipway.verify.internal.existing;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,26 @@ public final class KafkaReleases {
         .filter(release -> release.getKey() <= level)
         .map(Map.Entry::getValue)
         .findFirst();
+  }
+
+  /** Returns the last level of a release. An unknown later release has no limit. */
+  public static short lastLevel(BrokerProtocol version) {
+    return (short)
+        FIRST_LEVELS.stream()
+            .filter(
+                release ->
+                    BrokerProtocol.of(release.getValue()).orElseThrow().compareTo(version) > 0)
+            .mapToInt(release -> release.getKey() - 1)
+            .min()
+            .orElse(
+                ofLevel(LAST_LEVEL).equals(Optional.of(version.toString()))
+                    ? LAST_LEVEL
+                    : Short.MAX_VALUE);
+  }
+
+  /** Returns the release of a level; empty for level 0, and after the last known release. */
+  public static Optional<BrokerProtocol> known(int level) {
+    return level > LAST_LEVEL ? Optional.empty() : ofLevel(level).flatMap(BrokerProtocol::of);
   }
 
   /** Returns the release of a value of {@code inter.broker.protocol.version}. */

@@ -18,6 +18,7 @@ import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ServerStatus;
 import dev.slipway.core.probe.TimeLimit;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
@@ -76,6 +77,17 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
   @Override
   public BrokerSecurity security(int broker, ListenerPlan listener, ListenerSecurity client) {
     return BrokerSecurity.at(access.broker(broker, listener), client);
+  }
+
+  @Override
+  public Map<PartitionReplicas, Long> endOffsets(int broker, List<PartitionReplicas> partitions)
+      throws IOException {
+    ListenerPlan listener = access.plan().interBrokerListener();
+    return BrokerQuestion.endOffsets(
+        access.broker(broker, listener),
+        access.as(MutualTls.ADMIN, listener),
+        partitions,
+        Duration.ofSeconds(30));
   }
 
   @Override

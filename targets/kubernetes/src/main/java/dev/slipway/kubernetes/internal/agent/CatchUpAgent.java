@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
@@ -84,14 +85,10 @@ public final class CatchUpAgent {
     if (marker == null) {
       return;
     }
-    try (InputStream file = Files.newInputStream(Path.of(command.split(" ", -1)[1]))) {
-      Properties properties = new Properties();
-      properties.load(file);
-      Map<String, String> settings = new HashMap<>();
-      properties
-          .stringPropertyNames()
-          .forEach(key -> settings.put(key, properties.getProperty(key)));
-      CatchUpAgent agent = new CatchUpAgent(Path.of(marker), settings);
+    try {
+      Path file = Path.of(command.split(" ", -1)[1]);
+      CatchUpAgent agent = new CatchUpAgent(Path.of(marker), read(file));
+      new EmptyVolumeGuard(agent, file, agent.marker).await();
       Files.writeString(agent.marker, "it is not checked yet\n");
       Thread thread = new Thread(agent::run, "slipway-catch-up");
       thread.setDaemon(true);
@@ -103,6 +100,19 @@ public final class CatchUpAgent {
       }
     } catch (IOException | RuntimeException e) {
       warn(e);
+    }
+  }
+
+  /** Reads a file with the settings of a node. */
+  static Map<String, String> read(Path path) throws IOException {
+    try (InputStream file = Files.newInputStream(path)) {
+      Properties properties = new Properties();
+      properties.load(file);
+      Map<String, String> settings = new HashMap<>();
+      properties
+          .stringPropertyNames()
+          .forEach(key -> settings.put(key, properties.getProperty(key)));
+      return settings;
     }
   }
 
@@ -139,10 +149,9 @@ public final class CatchUpAgent {
       while (!isOpen(port)) {
         Thread.sleep(SHORTEST_PAUSE_MILLIS);
       }
-      Admin admin = Admin.create(clientSettings(port));
+      Admin admin = Admin.create(clientSettings("localhost:" + port));
       try {
-        awaitReplicas(
-            admin, Integer.parseInt(settings.getOrDefault("node.id", setting("broker.id"))));
+        awaitReplicas(admin, id());
       } finally {
         admin.close(Duration.ZERO);
       }
@@ -161,7 +170,11 @@ public final class CatchUpAgent {
     }
   }
 
-  private String setting(String key) {
+  int id() {
+    return Integer.parseInt(settings.getOrDefault("node.id", setting("broker.id")));
+  }
+
+  String setting(String key) {
     return settings.getOrDefault(key, "");
   }
 
@@ -221,7 +234,7 @@ public final class CatchUpAgent {
   }
 
   /** Returns the settings with which the broker itself connects to the others. */
-  private Map<String, Object> clientSettings(int port) {
+  Map<String, Object> clientSettings(String bootstrap) {
     String prefix =
         "listener.name." + setting("inter.broker.listener.name").toLowerCase(Locale.ROOT) + ".";
     Map<String, Object> client = new HashMap<>();
@@ -243,7 +256,7 @@ public final class CatchUpAgent {
           "sasl.jaas.config",
           setting(prefix + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config"));
     }
-    client.put("bootstrap.servers", "localhost:" + port);
+    client.put("bootstrap.servers", bootstrap);
     client.put("client.id", "slipway-catch-up");
     // The name of a pod may still resolve to its former address.
     client.put("socket.connection.setup.timeout.ms", "1000");
@@ -280,9 +293,19 @@ public final class CatchUpAgent {
 
   private static long behind(Admin admin, int broker)
       throws ExecutionException, InterruptedException {
+    Set<TopicPartition> behind = partitions(admin, partition -> isBehind(partition, broker));
+    if (!behind.isEmpty()) {
+      removeAdded(behind, admin, broker);
+    }
+    return behind.size();
+  }
+
+  /** Returns those partitions of all topics that pass a test. */
+  static Set<TopicPartition> partitions(Admin admin, Predicate<TopicPartitionInfo> which)
+      throws ExecutionException, InterruptedException {
     List<String> names =
         new ArrayList<>(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get());
-    Set<TopicPartition> behind = new HashSet<>();
+    Set<TopicPartition> found = new HashSet<>();
     for (int first = 0; first < names.size(); first += TOPICS_IN_REQUEST) {
       for (KafkaFuture<TopicDescription> topic :
           admin
@@ -292,8 +315,8 @@ public final class CatchUpAgent {
               .values()) {
         try {
           for (TopicPartitionInfo partition : topic.get().partitions()) {
-            if (isBehind(partition, broker)) {
-              behind.add(new TopicPartition(topic.get().name(), partition.partition()));
+            if (which.test(partition)) {
+              found.add(new TopicPartition(topic.get().name(), partition.partition()));
             }
           }
         } catch (ExecutionException e) {
@@ -303,10 +326,7 @@ public final class CatchUpAgent {
         }
       }
     }
-    if (!behind.isEmpty()) {
-      removeAdded(behind, admin, broker);
-    }
-    return behind.size();
+    return found;
   }
 
   /** Removes the replicas that are being added. They count if no controller responds. */

@@ -138,7 +138,7 @@ public final class Applier {
       return Optional.of(ObjectChange.of(wanted, Reason.TERMINATING));
     }
     String before = annotation(there.get());
-    if (before.isEmpty()) {
+    if (before.isEmpty() || Ownership.isCopy(there.get())) {
       return Optional.of(ObjectChange.of(wanted, Reason.NOT_APPLIED));
     }
     if (!annotation(wanted).equals(before)) {

@@ -12,6 +12,7 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.model.Secrets;
+import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.PatchRecord;
 import dev.slipway.kubernetes.internal.image.SecretData;
@@ -60,6 +61,7 @@ record ChangedFields(KubernetesSerialization serialization) {
                       Labels.CONFIG_HASH,
                       Labels.NODE_HASHES,
                       Labels.DYNAMIC_SETTINGS,
+                      LiveSettings.ANNOTATION,
                       Labels.COPIES,
                       PatchRecord.ANNOTATION)
                   .map(Pattern::quote)

@@ -18,7 +18,12 @@ public final class DeltaTexts {
   /** Returns a text such as {@code retention.ms -1 → 3600000}. */
   public static String of(Delta delta) {
     return switch (delta.reason()) {
-      case DIFFERS -> delta.path() + " " + values(delta);
+      case DIFFERS ->
+          delta.path()
+              + " "
+              + (keepsValue(delta)
+                  ? delta.after().orElse("") + " becomes its own value"
+                  : values(delta));
       case OTHER_FILE ->
           delta.path()
               + (delta.before().isEmpty()
@@ -38,6 +43,11 @@ public final class DeltaTexts {
       case METADATA_LOST ->
           "the only " + delta.path() + " restarts and has no volume, so the cluster begins anew";
     };
+  }
+
+  /** Checks whether a topic gets the value that it has inherited so far. */
+  public static boolean keepsValue(Delta delta) {
+    return delta.subject() instanceof Subject.Topic && delta.before().equals(delta.after());
   }
 
   /** Returns both values. The deltas of Kubernetes objects are masked already. */

@@ -7,6 +7,7 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -27,6 +28,7 @@ public final class UnusedVolumes {
         .all(PersistentVolumeClaim.class)
         .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
         .filter(claim -> claim.getMetadata().getName().matches(".+-" + brokers + "-\\d+"))
+        .filter(claim -> ClusterClaims.isOfNodes(plan.spec(), claim))
         .filter(claim -> ordinal(claim) >= plan.brokers().size())
         .toList();
   }

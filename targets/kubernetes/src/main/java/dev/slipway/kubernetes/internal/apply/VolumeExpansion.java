@@ -76,7 +76,7 @@ public record VolumeExpansion(
                   .map(there -> new GrowingSet(there, templates(set.getSpec())))
                   .filter(
                       there ->
-                          there.makesSmaller()
+                          there.hasOtherSize()
                               || there.lacksClusterId()
                               || there.hasOtherAnnotations());
           grows.ifPresent(sets::add);
@@ -88,8 +88,10 @@ public record VolumeExpansion(
                     claim -> {
                       int ordinal = ordinal(set, template, claim).getAsInt();
                       PersistentVolumeClaim requested = claim;
-                      if (grows.filter(GrowingSet::makesSmaller).isPresent()
-                          && isLarger(template, claim)) {
+                      if (grows.filter(GrowingSet::hasOtherSize).isPresent()
+                          && (isLarger(template, claim)
+                              || (isLarger(claim, template)
+                                  && exceedsVolumes(set, template, observed)))) {
                         requested = enlarged(claim, template);
                         claims.add(requested);
                       }
@@ -299,11 +301,36 @@ public record VolumeExpansion(
                     .orElse("")
                 + "\n"
                 + "  fix: deploy again to wait for it; if its driver expands volumes only when a"
-                + " pod starts, delete that pod first",
+                + " pod starts, delete that pod first; if the provider refuses the size, deploy a smaller one above the present size",
             List.of(),
             e);
       }
     }
+  }
+
+  /** Checks whether a volume has its size, or gets it when a pod mounts it. */
+  public static boolean isLargerForNewPod(@Nullable PersistentVolumeClaim claim) {
+    return hasGrown(claim)
+        || (claim != null
+            && isBound(claim)
+            && claim.getStatus().getConditions().stream()
+                .anyMatch(condition -> condition.getType().equals("FileSystemResizePending")));
+  }
+
+  /**
+   * Checks whether all volumes are still smaller than a template. Kubernetes can then lower a
+   * request that the provider has refused.
+   */
+  public static boolean exceedsVolumes(
+      StatefulSet set, PersistentVolumeClaim template, ExistingObjects observed) {
+    List<PersistentVolumeClaim> claims =
+        observed
+            .all(PersistentVolumeClaim.class)
+            .filter(claim -> ordinal(set, template, claim).isPresent())
+            .toList();
+    return claims.stream().anyMatch(claim -> !hasGrown(claim))
+        && claims.stream()
+            .allMatch(claim -> isBound(claim) && !hasGrown(enlarged(claim, template)));
   }
 
   private static boolean hasGrown(@Nullable PersistentVolumeClaim claim) {
@@ -319,9 +346,13 @@ public record VolumeExpansion(
    * @param templates the planned claim templates
    */
   private record GrowingSet(StatefulSet there, List<PersistentVolumeClaim> templates) {
-    boolean makesSmaller() {
+    boolean hasOtherSize() {
       return VolumeExpansion.templates(there.getSpec()).stream()
-          .anyMatch(now -> like(now).filter(template -> isLarger(template, now)).isPresent());
+          .anyMatch(
+              now ->
+                  like(now)
+                      .filter(template -> isLarger(template, now) || isLarger(now, template))
+                      .isPresent());
     }
 
     /** Checks whether the templates are those from before a migration to KRaft. */

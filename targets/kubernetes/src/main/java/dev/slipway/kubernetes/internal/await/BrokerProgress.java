@@ -13,7 +13,6 @@ import dev.slipway.kubernetes.internal.pods.PodLog;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -38,6 +37,7 @@ public final class BrokerProgress {
   private final ProgressTracker tracker;
   private final Map<String, Backlog> least = new ConcurrentHashMap<>();
   private final Map<String, Deadline> stalls = new ConcurrentHashMap<>();
+  private final Map<String, Integer> earlierRestarts = new ConcurrentHashMap<>();
   private final Set<String> restarted = ConcurrentHashMap.newKeySet();
   private final Set<String> withOtherLeaders = ConcurrentHashMap.newKeySet();
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
@@ -104,11 +104,11 @@ public final class BrokerProgress {
     }
   }
 
-  private static int restarts(Pod pod) {
-    return pod.getStatus().getContainerStatuses().stream()
-        .mapToInt(ContainerStatus::getRestartCount)
-        .max()
-        .orElse(0);
+  /** Returns the restarts of a container since this deployment has first seen its pod. */
+  private int restarts(Pod pod) {
+    return PodHealth.restarts(pod)
+        - earlierRestarts.computeIfAbsent(
+            pod.getMetadata().getUid(), first -> PodHealth.restarts(pod));
   }
 
   private void report(Pod pod, Backlog now) {

@@ -29,7 +29,7 @@ public final class ClusterDiagnoser {
               .toList(),
           Stream.concat(
                   LostVolumes.of(plan, claims(client, plan.name(), namespaces)).stream(),
-                  nodes.lostQuorum().stream())
+                  Stream.concat(nodes.lostQuorum().stream(), nodes.emptyBrokers().loss().stream()))
               .toList());
     }
   }

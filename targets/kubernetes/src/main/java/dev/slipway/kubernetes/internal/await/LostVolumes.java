@@ -107,6 +107,13 @@ final class LostVolumes {
     if (left == 0) {
       return new Loss(gone, "all records are lost", FROM_BACKUP);
     }
+    if (workload.role() == NodeRole.BROKER) {
+      return new Loss(
+          gone,
+          "they start empty and replicate the records that the others have, but wait while they are the last replica in sync of a partition",
+          "deploy again, which names such partitions and the way out; if a claim is still bound, first "
+              + anew(workload, gone));
+    }
     return new Loss(
         gone,
         "they start empty and replicate the data that the others have",

@@ -108,6 +108,22 @@ public final class NodeDiagnosis {
         : Instant.parse(event.getEventTime().getTime());
   }
 
+  /** Returns the brokers whose logs show that they wait with a new volume. */
+  public EmptyBrokers emptyBrokers() {
+    Map<String, Pod> pods = watch.pods();
+    return new EmptyBrokers(
+        access,
+        plan.brokers().stream()
+            .filter(
+                broker ->
+                    Optional.ofNullable(pods.get(broker.name()))
+                            .filter(pod -> PodHealth.runs(pod) && !PodHealth.isReady(pod))
+                            .isPresent()
+                        && LogErrorDiagnosis.waitForLeaders(log(broker.name())).isPresent())
+            .toList(),
+        watch::isReady);
+  }
+
   /** Returns the lost data that prevents ZooKeeper or the KRaft controllers from serving. */
   Optional<Loss> lostQuorum() {
     return EmptyServers.of(

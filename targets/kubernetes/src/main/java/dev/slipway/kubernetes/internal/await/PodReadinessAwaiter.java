@@ -78,6 +78,7 @@ public final class PodReadinessAwaiter {
    */
   public void servingOrRestartable(Collection<String> nodes, Collection<String> outdated) {
     created = List.copyOf(nodes);
+    toBeRestarted.clear();
     toBeRestarted.addAll(outdated);
     until(
         () -> {
@@ -196,6 +197,11 @@ public final class PodReadinessAwaiter {
     }
   }
 
+  /** Checks whether a broker is loading its logs. */
+  public boolean loadsLogs(String node) {
+    return progress.recovers(node);
+  }
+
   private boolean haveLoadedLogs(Collection<String> nodes) {
     if (nodes.stream().anyMatch(progress::recovers)) {
       progress.poll();
@@ -232,6 +238,7 @@ public final class PodReadinessAwaiter {
     if (nextCheck.passed()) {
       diagnosis
           .lostQuorum()
+          .or(() -> diagnosis.emptyBrokers().blocking())
           .ifPresent(
               loss -> {
                 throw failure(" can't serve: " + loss);

@@ -3,6 +3,8 @@ package dev.slipway.kubernetes.internal.difference;
 import dev.slipway.core.facts.ServedKind;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -11,25 +13,33 @@ import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.SettingChanges;
+import dev.slipway.kubernetes.internal.setting.TopicProtection;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The difference between the planned and the existing state of a cluster.
@@ -174,6 +184,60 @@ public record Difference(
     return SettingChanges.of(
             rendered.plan(), observed.light().toList(), rendered.filesOfNodes().toList())
         .withDrift(drift.settings());
+  }
+
+  public TopicProtection topicProtection() {
+    return new TopicProtection(rendered, observed);
+  }
+
+  /** Checks whether a broker and the majority of the quorum of a plan are among the ready pods. */
+  public static boolean serves(ClusterPlan plan, Predicate<String> isReady) {
+    return plan.workloads().stream()
+        .allMatch(
+            nodes ->
+                nodes.nodes().stream().filter(node -> isReady.test(node.name())).count()
+                    >= nodes.fewest());
+  }
+
+  /** Checks whether the cluster has StatefulSets, pods or claims, but no state ConfigMap. */
+  public boolean lacksState() {
+    return DeployedSpec.owner(rendered.plan().name(), observed.all(ConfigMap.class)).isEmpty()
+        && Stream.of(StatefulSet.class, Pod.class, PersistentVolumeClaim.class)
+            .<HasMetadata>flatMap(observed::all)
+            .anyMatch(object -> !object.isMarkedForDeletion());
+  }
+
+  /** Checks whether the pod of a broker has another image than the planned one. */
+  public boolean changesImage() {
+    String image =
+        rendered
+            .set(NodeRole.BROKER)
+            .orElseThrow()
+            .getSpec()
+            .getTemplate()
+            .getSpec()
+            .getContainers()
+            .get(0)
+            .getImage();
+    List<String> brokers = PodNames.nodes(rendered.plan(), NodeRole.BROKER);
+    Map<String, Pod> pods = pods();
+    return outdated().stream()
+        .filter(brokers::contains)
+        .flatMap(name -> Stream.ofNullable(pods.get(name)))
+        .anyMatch(
+            pod ->
+                pod.getSpec().getContainers().stream()
+                    .noneMatch(container -> image.equals(container.getImage())));
+  }
+
+  /** Returns a copy in which these pods restart, too. */
+  public Difference restarting(Collection<String> pods) {
+    List<Delta> all = new ArrayList<>(restarts);
+    pods.stream()
+        .filter(pod -> !outdated().contains(pod))
+        .forEach(pod -> all.add(Delta.of(new Subject.Node(pod), Reason.OUTDATED)));
+    return new Difference(
+        rendered, observed, objects, scaling, leftovers, all, migratesMesh, policyKinds, drift);
   }
 
   public ListenerChanges listeners() {

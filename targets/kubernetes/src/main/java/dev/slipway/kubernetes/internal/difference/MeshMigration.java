@@ -47,6 +47,9 @@ public record MeshMigration(List<HasMetadata> meanwhile, List<HasMetadata> lifte
     meanwhile.forEach(policy -> named.put(Ownership.named(policy), policy));
     return new MeshMigration(
         List.copyOf(named.values()),
-        there.stream().filter(policy -> !named.containsKey(Ownership.named(policy))).toList());
+        there.stream()
+            .filter(
+                policy -> !named.containsKey(Ownership.named(policy)) && !Ownership.isCopy(policy))
+            .toList());
   }
 }

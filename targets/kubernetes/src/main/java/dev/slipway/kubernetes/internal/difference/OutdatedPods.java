@@ -4,9 +4,11 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -30,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The template or the configuration of its node has changed since the pod was created.
- *       Settings that brokers can change while they run don't count, unless one is removed.
+ *       {@linkplain LiveSettings Live settings} don't count, unless one is removed.
+ *   <li>Its container has restarted, its files change, and it isn't a ready broker.
  *   <li>The default number of replicas has changed, and it is a controller without a volume, but
  *       not the only one.
  *   <li>{@code kubectl rollout restart} was called after the pod was created.
@@ -40,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>Two other reasons are known only to running servers, and are handled where they occur: {@code
- * ConfigureBrokers} restarts brokers that refuse a dynamic setting, and {@code LeaderHandover}
- * restarts the ZooKeeper leader if it is to be removed.
+ * ConfigureBrokers} restarts brokers that report other settings or refuse a dynamic one, and {@code
+ * LeaderHandover} restarts the ZooKeeper leader if it is to be removed.
  */
 public final class OutdatedPods {
   /**
@@ -132,6 +135,9 @@ public final class OutdatedPods {
       if (pod != null
           && (isOutdated(name, pod.getMetadata().getAnnotations(), wanted)
               || (!alone && defaultReplicasChanged(pod.getMetadata().getAnnotations(), wanted))
+              || (!rendered.isAloneWithoutVolume(role)
+                  && (startSettingsChanged(pod.getMetadata().getAnnotations(), wanted)
+                      || mayHaveOtherFiles(pod, role, set.get(), observed)))
               || precedes(pod, requested)
               || (VolumeSpread.keepsPending(pod, observed)
                   && VolumeSpread.preferring(rendered, role).isPresent()))) {
@@ -176,6 +182,37 @@ public final class OutdatedPods {
       String node, @Nullable Map<String, String> had, Map<String, String> wanted) {
     return !entry(node, wanted).equals(entry(node, had))
         || !dynamicSettings(wanted).containsAll(dynamicSettings(had));
+  }
+
+  /** Compares the digests. Brokers whose pods have none are compared by what they report. */
+  private static boolean startSettingsChanged(
+      @Nullable Map<String, String> had, Map<String, String> wanted) {
+    return had != null
+        && had.containsKey(LiveSettings.ANNOTATION)
+        && !Objects.equals(had.get(LiveSettings.ANNOTATION), wanted.get(LiveSettings.ANNOTATION));
+  }
+
+  /**
+   * Checks whether a node that can't report its settings may have read the files that are replaced.
+   */
+  private static boolean mayHaveOtherFiles(
+      Pod pod, NodeRole role, StatefulSet set, ExistingObjects observed) {
+    Map<String, String> wanted = set.getSpec().getTemplate().getMetadata().getAnnotations();
+    return observed
+        .like(pod)
+        .map(Pod.class::cast)
+        .filter(
+            seen ->
+                Objects.equals(seen.getMetadata().getUid(), pod.getMetadata().getUid())
+                    && PodHealth.restarts(seen) > 0
+                    && (role != NodeRole.BROKER || !PodHealth.isReady(seen)))
+        .flatMap(seen -> observed.like(set))
+        .map(there -> ((StatefulSet) there).getSpec().getTemplate().getMetadata().getAnnotations())
+        .filter(
+            had ->
+                isOutdated(pod.getMetadata().getName(), had, wanted)
+                    || startSettingsChanged(had, wanted))
+        .isPresent();
   }
 
   private static boolean defaultReplicasChanged(

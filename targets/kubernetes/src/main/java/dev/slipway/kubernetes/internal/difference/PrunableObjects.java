@@ -39,7 +39,7 @@ public final class PrunableObjects {
             emptied.stream(),
             contributed.stream())
         .<HasMetadata>flatMap(objects -> objects)
-        .filter(object -> !wanted.contains(Ownership.named(object)))
+        .filter(object -> !wanted.contains(Ownership.named(object)) && !Ownership.isCopy(object))
         .filter(object -> object.getMetadata().getDeletionTimestamp() == null)
         .toList();
   }

@@ -20,7 +20,9 @@ import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
+import dev.slipway.kubernetes.internal.preflight.MissingStateCheck;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
+import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -32,6 +34,7 @@ import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,14 +46,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes a cluster. The volumes of ZooKeeper and Kafka are kept or deleted together, since brokers
@@ -159,7 +164,7 @@ public final class Deletion {
     }
     Changes changes = running.changes();
     ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
-    if (!volumes || plan.quorum() instanceof QuorumPlan.Existing) {
+    if ((!volumes || plan.quorum() instanceof QuorumPlan.Existing) && running.hasQuorum()) {
       advertising.unthrottle(plan);
     }
     if (running.removesDynamicConfig()) {
@@ -174,6 +179,25 @@ public final class Deletion {
       Optional<Step> stop = running.stop(workload);
       if (stop.isPresent()) {
         begin(stop.get(), changes.steps(), lease);
+        // A kubelet keeps the first grace period, so the pods come before their StatefulSet.
+        running
+            .gracePeriod(workload)
+            .ifPresent(
+                seconds ->
+                    requests.atOnce(
+                        running.pods(workload).stream()
+                            .<Supplier<Object>>map(
+                                pod ->
+                                    () ->
+                                        client
+                                            .resource(pod)
+                                            .withGracePeriod(
+                                                Math.min(
+                                                    seconds,
+                                                    pod.getSpec()
+                                                        .getTerminationGracePeriodSeconds()))
+                                            .delete())
+                            .toList()));
         end(workload);
       }
     }
@@ -208,13 +232,10 @@ public final class Deletion {
             target.providers(), client, plan.name(), namespaces, List.of(plan.spec())));
     List<Namespace> made =
         namespaces.stream().flatMap(namespace -> made(namespace).stream()).toList();
-    return new DeletionPlan(
-        plan,
-        ExistingObjects.read(client, requests, target.version(), plan.name(), namespaces),
-        others,
-        made,
-        foreign(made, others),
-        volumes);
+    ExistingObjects observed =
+        ExistingObjects.read(client, requests, target.version(), plan.name(), namespaces);
+    MissingStateCheck.requireOneCluster(plan, observed);
+    return new DeletionPlan(plan, observed, others, made, foreign(made, others), volumes);
   }
 
   private Map<String, List<String>> foreign(List<Namespace> made, List<HasMetadata> own) {
@@ -227,7 +248,10 @@ public final class Deletion {
         new NamespaceContents(
             client,
             object ->
-                Ownership.isOf(plan.name(), object) || names.contains(Ownership.named(object)));
+                (Ownership.isOf(plan.name(), object)
+                        && !(object instanceof PersistentVolumeClaim claim
+                            && !ClusterClaims.isOfNodes(plan.spec(), claim)))
+                    || names.contains(Ownership.named(object)));
     return made.stream()
         .map(namespace -> namespace.getMetadata().getName())
         .distinct()
@@ -269,7 +293,11 @@ public final class Deletion {
     String namespace = workload.identity().namespace();
     Resource<StatefulSet> set =
         client.apps().statefulSets().inNamespace(namespace).withName(workload.name());
-    set.withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
+    Predicate<@Nullable StatefulSet> isOwn =
+        there -> there != null && Ownership.isOf(plan.name(), there);
+    if (isOwn.test(set.get())) {
+      set.withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
+    }
     List<String> own = PodNames.nodes(plan, workload.role());
     try (PodWatch watch = PodWatch.ofPods(client, plan.name(), List.of(namespace))) {
       Set<String> requested = new HashSet<>();
@@ -288,7 +316,7 @@ public final class Deletion {
       // The StatefulSet is deleted shortly after its pods. Until then, no other of its name can be
       // created.
       set.waitUntilCondition(
-          Objects::isNull, Math.max(1, tracker.left().toMillis()), TimeUnit.MILLISECONDS);
+          isOwn.negate(), Math.max(1, tracker.left().toMillis()), TimeUnit.MILLISECONDS);
       tracker.report("delete", "all pods of " + workload.name() + " are gone");
     } catch (KubernetesClientTimeoutException e) {
       throw new NotReadyException(

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -12,6 +13,7 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.render.OwnerObject;
@@ -24,6 +26,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +50,9 @@ record DeletionPlan(
     Map<String, List<String>> foreign,
     boolean volumes) {
   private static final int MAX_NAMES = 5;
+
+  /** The seconds in which a node whose quorum ends with it can close its logs. */
+  private static final long GRACE_OF_COMBINED_NODES = 15;
 
   /**
    * A step that deletes objects without waiting for their end.
@@ -102,22 +108,22 @@ record DeletionPlan(
   /** Returns the objects that create the pods of exporters and Prometheus. */
   List<HasMetadata> monitoringWorkloads() {
     return Stream.concat(observed.all(StatefulSet.class), others.stream())
-        .filter(Ownership::isMonitoring)
+        .filter(object -> Ownership.isMonitoring(object) && !Ownership.isCopy(object))
         .toList();
   }
 
   /** Returns the step that stops a workload; empty if it has ended. */
   Optional<Step> stop(WorkloadPlan workload) {
-    List<String> nodes = PodNames.nodes(plan, workload.role());
     return removal(
             Kind.STOP,
             workload.name(),
-            "its cluster is deleted",
+            "its cluster is deleted"
+                + (gracePeriod(workload).equals(OptionalLong.of(GRACE_OF_COMBINED_NODES))
+                    ? "; each node has " + GRACE_OF_COMBINED_NODES + " s to close its logs"
+                    : ""),
             Stream.concat(
                 observed.all(StatefulSet.class).filter(set -> isNamed(workload.name(), set)),
-                observed
-                    .all(Pod.class)
-                    .filter(pod -> nodes.stream().anyMatch(node -> isNamed(node, pod)))))
+                pods(workload).stream()))
         .map(Removal::step);
   }
 
@@ -128,15 +134,18 @@ record DeletionPlan(
                 Kind.DISCARD,
                 "",
                 "its data is deleted, too",
-                volumes ? left(observed.all(PersistentVolumeClaim.class)) : Stream.empty()),
+                volumes
+                    ? left(observed.all(PersistentVolumeClaim.class))
+                        .filter(claim -> ClusterClaims.isOfNodes(plan.spec(), claim))
+                    : Stream.empty()),
             removal(
                 Kind.REMOVE,
                 "objects",
                 "its cluster is deleted",
-                left(
-                    Stream.concat(
+                left(Stream.concat(
                         observed.light(),
-                        others.stream().filter(object -> !Ownership.isMonitoring(object))))),
+                        others.stream().filter(object -> !Ownership.isMonitoring(object))))
+                    .filter(object -> isOwner(object) || !Ownership.isCopy(object))),
             removal(
                 Kind.VACATE,
                 "",
@@ -160,12 +169,43 @@ record DeletionPlan(
             || (!volumes && observed.all(PersistentVolumeClaim.class).findAny().isPresent());
     List<String> brokers = PodNames.nodes(plan, NodeRole.BROKER);
     return stays
+        && hasQuorum()
         && observed
                 .all(Pod.class)
                 .filter(pod -> brokers.contains(pod.getMetadata().getName()))
                 .filter(PodHealth::isReady)
                 .count()
             == brokers.size();
+  }
+
+  /** Checks whether most ZooKeeper servers and most controllers are ready. */
+  boolean hasQuorum() {
+    return plan.workloads().stream()
+        .filter(
+            nodes -> nodes.role() != NodeRole.BROKER || nodes.roles().contains(NodeRole.CONTROLLER))
+        .allMatch(
+            nodes -> pods(nodes).stream().filter(PodHealth::isReady).count() >= nodes.fewest());
+  }
+
+  List<Pod> pods(WorkloadPlan workload) {
+    List<String> nodes = PodNames.nodes(plan, workload.role());
+    return observed
+        .all(Pod.class)
+        .filter(pod -> nodes.contains(pod.getMetadata().getName()))
+        .toList();
+  }
+
+  /**
+   * Returns the longest grace period in seconds for brokers that would wait for a quorum that is
+   * gone.
+   */
+  OptionalLong gracePeriod(WorkloadPlan workload) {
+    boolean losesQuorum = workload.roles().contains(NodeRole.CONTROLLER) && workload.replicas() > 1;
+    if (workload.role() != NodeRole.BROKER || (hasQuorum() && !losesQuorum)) {
+      return OptionalLong.empty();
+    }
+    boolean keepsLogs = !volumes && workload.asked().storage() instanceof StorageSpec.Persistent;
+    return OptionalLong.of(hasQuorum() && keepsLogs ? GRACE_OF_COMBINED_NODES : 1);
   }
 
   private static Optional<Removal> removal(

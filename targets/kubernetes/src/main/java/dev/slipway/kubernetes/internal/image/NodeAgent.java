@@ -24,7 +24,13 @@ public final class NodeAgent {
   /** The name of the jar. */
   public static final String FILE = "slipway-agent.jar";
 
-  private static final String MARKER = ContainerLayout.SCRATCH + "/catching-up";
+  /** The name of the file that lists the brokers whose volumes have had data, one per line. */
+  public static final String BROKERS_WITH_DATA = "brokers-with-data";
+
+  /**
+   * The file that exists while the agent keeps a node from being ready. Its deletion ends the wait.
+   */
+  public static final String MARKER = ContainerLayout.SCRATCH + "/catching-up";
 
   /** The JVM option that only puts the jar on the class path. */
   public static final String CLASS_PATH =
@@ -98,7 +104,8 @@ public final class NodeAgent {
           "META-INF/MANIFEST.MF",
           ("Manifest-Version: 1.0\nPremain-Class: " + AGENT + "\n")
               .getBytes(StandardCharsets.UTF_8));
-      for (String name : List.of(AGENT, JSON_LAYOUT, PACKAGE + "UnfinishedMetric")) {
+      for (String name :
+          List.of(AGENT, JSON_LAYOUT, PACKAGE + "UnfinishedMetric", PACKAGE + "EmptyVolumeGuard")) {
         String path = name.replace('.', '/') + ".class";
         try (InputStream file =
             Objects.requireNonNull(NodeAgent.class.getResourceAsStream("/" + path), path)) {

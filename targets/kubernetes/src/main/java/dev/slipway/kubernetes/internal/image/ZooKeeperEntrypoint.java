@@ -18,7 +18,14 @@ import java.util.stream.Stream;
  *
  * @see <a href="https://github.com/31z4/zookeeper-docker">the image's source</a>
  */
-final class ZooKeeperEntrypoint implements ImageEntrypoint {
+public final class ZooKeeperEntrypoint implements ImageEntrypoint {
+  /**
+   * The command with which a server exits when its heap is exhausted. The signal of ZooKeeper's own
+   * script has no effect on the first process of a container.
+   */
+  public static final String EXIT_WITHOUT_HEAP =
+      "export JVMFLAGS=\"-XX:+ExitOnOutOfMemoryError ${JVMFLAGS:-}\"; ";
+
   /**
    * The folder of zoo.cfg. It is below the scratch folder, so that the file can be rewritten later.
    */
@@ -69,7 +76,10 @@ final class ZooKeeperEntrypoint implements ImageEntrypoint {
                     "cp " + file(ContainerLayout.SERVER_ID) + " " + data + "/myid",
                     "cp " + file(ContainerLayout.SERVER_FILE) + " \"$ZOOCFGDIR/zoo.cfg\""),
                 preparation,
-                List.of(DataValidation.commands(data) + "exec zkServer.sh start-foreground"))
+                List.of(
+                    EXIT_WITHOUT_HEAP
+                        + DataValidation.commands(data)
+                        + "exec zkServer.sh start-foreground"))
             .flatMap(List::stream)
             .collect(Collectors.joining("; ")));
   }

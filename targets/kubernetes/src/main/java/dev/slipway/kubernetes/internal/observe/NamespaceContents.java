@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.observe;
 
+import dev.slipway.kubernetes.internal.session.ApiServerContact;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Listable;
 import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,6 +35,20 @@ public record NamespaceContents(KubernetesClient client, Predicate<HasMetadata> 
             namesIfPermitted(client.configMaps().inNamespace(namespace).withLabel(Labels.CLUSTER)))
         .flatMap(List::stream)
         .toList();
+  }
+
+  /**
+   * Checks whether a namespace has pods or claims with these labels. A deployment reports missing
+   * permissions.
+   */
+  public static boolean hasData(
+      KubernetesClient client, String namespace, Map<String, String> labels) {
+    ApiServerContact.require(client);
+    NamespaceContents all = new NamespaceContents(client, object -> false);
+    return !all.namesIfPermitted(
+                client.persistentVolumeClaims().inNamespace(namespace).withLabels(labels))
+            .isEmpty()
+        || !all.namesIfPermitted(client.pods().inNamespace(namespace).withLabels(labels)).isEmpty();
   }
 
   private <T extends HasMetadata> List<String> names(

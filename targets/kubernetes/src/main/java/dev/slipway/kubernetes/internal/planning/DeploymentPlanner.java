@@ -59,7 +59,8 @@ public final class DeploymentPlanner {
   /** Plans the first stage that isn't complete. */
   public DesiredState next() {
     KubernetesFacts facts = facts(spec);
-    ClusterSpec wanted = MigrationCopies.withoutMigration(spec);
+    ClusterSpec wanted =
+        Upgrade.withSpecifiedProtocol(MigrationCopies.withoutMigration(spec), facts.deployed());
     List<Stage> phases = migrations.remainingStages(wanted, facts, completed);
     if (!phases.isEmpty()) {
       return first(phases, wanted, this::facts);

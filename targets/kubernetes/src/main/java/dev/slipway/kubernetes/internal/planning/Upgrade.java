@@ -2,8 +2,10 @@ package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.image.KafkaImage;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -38,15 +40,38 @@ public final class Upgrade implements StagedChange {
     return deployed
         .flatMap(before -> BrokerProtocol.of(before.kafka()))
         .filter(before -> next.isPresent() && before.compareTo(next.get()) < 0)
-        .map(
-            before ->
-                wanted.toBuilder()
-                    .kafka(
-                        wanted.kafka().toBuilder()
-                            .setting(BrokerProtocol.SETTING, before.toString())
-                            .build())
-                    .build())
+        .map(before -> withProtocol(wanted, before))
         .orElse(wanted);
+  }
+
+  /**
+   * Keeps brokers with ZooKeeper at the specified protocol if they get an image of a later version.
+   */
+  static ClusterSpec withSpecifiedProtocol(ClusterSpec wanted, Optional<ClusterSpec> deployed) {
+    Optional<BrokerProtocol> specified = BrokerProtocol.of(wanted.kafka());
+    boolean wouldRise =
+        !(wanted.quorum() instanceof KraftSpec || wanted.quorum() instanceof CombinedKraft)
+            && exceedsProtocol(wanted.kafka())
+            && deployed.filter(before -> !exceedsProtocol(before.kafka())).isPresent();
+    return wouldRise ? withProtocol(wanted, specified.orElseThrow()) : wanted;
+  }
+
+  private static boolean exceedsProtocol(KafkaSpec kafka) {
+    return !kafka.settings().containsKey(BrokerProtocol.SETTING)
+        && kafka
+            .image()
+            .flatMap(KafkaImage::version)
+            .flatMap(
+                tagged ->
+                    BrokerProtocol.of(kafka).filter(specified -> specified.compareTo(tagged) < 0))
+            .isPresent();
+  }
+
+  private static ClusterSpec withProtocol(ClusterSpec spec, BrokerProtocol protocol) {
+    return spec.toBuilder()
+        .kafka(
+            spec.kafka().toBuilder().setting(BrokerProtocol.SETTING, protocol.toString()).build())
+        .build();
   }
 
   @Override

@@ -49,7 +49,7 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
       Pattern.compile(
           "java\\.net\\.UnknownHostException: |Unable to resolve address: |/<unresolved>:");
   private static final String OTHER_DOMAIN =
-      "this name does not resolve in the pod; fix: if the Kubernetes cluster has another DNS"
+      "this name does not resolve in the pod, as is normal until the pod of that name runs; fix: if the Kubernetes cluster has another DNS"
           + " domain, set KubernetesTarget.clusterDomain(...): /etc/resolv.conf of any pod contains"
           + " it after 'search'";
 
@@ -75,6 +75,28 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
         }
       }
     }
+    Optional<LogErrorDiagnosis> ofVolume =
+        waitForLeaders(log)
+            .map(
+                line ->
+                    new LogErrorDiagnosis(
+                        line,
+                        "as a leader, it would make the other replicas discard their records; fix: start the other brokers",
+                        false))
+            .or(
+                () ->
+                    log.stream()
+                        .filter(line -> line.contains("No space left on device"))
+                        .findFirst()
+                        .map(
+                            line ->
+                                new LogErrorDiagnosis(
+                                    line.strip(),
+                                    "its volume is full; fix: deploy a larger size",
+                                    false)));
+    if (ofVolume.isPresent()) {
+      return ofVolume;
+    }
     List<String> entries = log.stream().filter(line -> !FRAME.matcher(line).find()).toList();
     int latest = Math.max(0, entries.size() - STILL);
     return IntStream.range(0, entries.size())
@@ -89,6 +111,18 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
             line ->
                 new LogErrorDiagnosis(
                     line.strip(), UNRESOLVED.matcher(line).find() ? OTHER_DOMAIN : "", false));
+  }
+
+  /**
+   * Returns the line with which the agent in a broker with a new volume delays its start, if it
+   * still does.
+   */
+  public static Optional<String> waitForLeaders(List<String> log) {
+    return log.stream()
+        .filter(line -> line.contains("This broker has a new volume"))
+        .reduce((before, last) -> last)
+        .filter(line -> line.contains("and waits"))
+        .map(String::strip);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -164,5 +165,26 @@ public record PodHealth(String reason, boolean permanent) {
     return pod.getStatus() == null || pod.getStatus().getContainerStatuses() == null
         ? List.of()
         : pod.getStatus().getContainerStatuses();
+  }
+
+  /** Returns the highest number of restarts among the containers of the pod. */
+  public static int restarts(Pod pod) {
+    return containers(pod).stream()
+        .map(ContainerStatus::getRestartCount)
+        .filter(Objects::nonNull)
+        .max(Integer::compare)
+        .orElse(0);
+  }
+
+  /** Checks whether a container of the pod has ended, and waits for its next start. */
+  public static boolean backsOff(Pod pod) {
+    return containers(pod).stream()
+        .map(ContainerStatus::getState)
+        .anyMatch(
+            state ->
+                state != null
+                    && (state.getTerminated() != null
+                        || (state.getWaiting() != null
+                            && "CrashLoopBackOff".equals(state.getWaiting().getReason()))));
   }
 }

@@ -9,6 +9,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -19,6 +20,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -52,6 +54,7 @@ public final class UnsupportedChanges {
                     .ifPresent(
                         there -> {
                           members(rendered.plan(), wanted, there, goal, refused);
+                          checkStorage(wanted, there.getSpec(), difference.observed(), refused);
                           check(
                               Ownership.named(wanted), wanted.getSpec(), there.getSpec(), refused);
                         }));
@@ -132,19 +135,43 @@ public final class UnsupportedChanges {
         + "      fix: deploy the existing number";
   }
 
+  private static void checkStorage(
+      StatefulSet set, StatefulSetSpec there, ExistingObjects observed, List<String> refused) {
+    List<PersistentVolumeClaim> claims = VolumeExpansion.templates(set.getSpec());
+    List<PersistentVolumeClaim> before = VolumeExpansion.templates(there);
+    boolean areSameKind =
+        claims.size() == before.size()
+            && IntStream.range(0, claims.size())
+                .allMatch(i -> isSameKind(claims.get(i), before.get(i)));
+    Optional<String> fix =
+        areSameKind
+            ? IntStream.range(0, claims.size())
+                .filter(
+                    i ->
+                        VolumeExpansion.isLarger(before.get(i), claims.get(i))
+                            && !VolumeExpansion.exceedsVolumes(set, claims.get(i), observed))
+                .mapToObj(
+                    i ->
+                        "keep the size "
+                            + before.get(i).getSpec().getResources().getRequests().get("storage")
+                            + " in the specification")
+                .findFirst()
+            : Optional.of(
+                "restore a backup into a cluster of another name, or delete this one first and keep its volumes");
+    fix.ifPresent(
+        text ->
+            refused.add(
+                Ownership.named(set)
+                    + ": storage "
+                    + storage(set.getSpec())
+                    + " (expected: "
+                    + storage(there)
+                    + " as deployed, since volumes never shrink or change their class)\n      fix: "
+                    + text));
+  }
+
   private static void check(
       String named, StatefulSetSpec wanted, StatefulSetSpec there, List<String> refused) {
-    if (!isSameOrLarger(wanted, there)) {
-      refused.add(
-          named
-              + ": storage "
-              + storage(wanted)
-              + " (expected: "
-              + storage(there)
-              + " as deployed, since volumes never shrink or change their class)\n"
-              + "      fix: restore a backup into a cluster of another name, or delete this one"
-              + " first and keep its volumes");
-    }
     if (!Objects.equals(wanted.getServiceName(), there.getServiceName())
         || !Objects.equals(
             wanted.getSelector().getMatchLabels(), there.getSelector().getMatchLabels())) {
@@ -156,17 +183,6 @@ public final class UnsupportedChanges {
               + there.getSelector().getMatchLabels()
               + ")\n      fix: give the cluster another name");
     }
-  }
-
-  private static boolean isSameOrLarger(StatefulSetSpec wanted, StatefulSetSpec there) {
-    List<PersistentVolumeClaim> claims = VolumeExpansion.templates(wanted);
-    List<PersistentVolumeClaim> before = VolumeExpansion.templates(there);
-    return claims.size() == before.size()
-        && IntStream.range(0, claims.size())
-            .allMatch(
-                i ->
-                    isSameKind(claims.get(i), before.get(i))
-                        && !VolumeExpansion.isLarger(before.get(i), claims.get(i)));
   }
 
   private static boolean isSameKind(PersistentVolumeClaim one, PersistentVolumeClaim other) {

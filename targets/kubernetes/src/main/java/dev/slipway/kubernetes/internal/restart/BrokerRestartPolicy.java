@@ -70,6 +70,7 @@ final class BrokerRestartPolicy implements RestartPolicy {
     List<PartitionReplicas> led = new ArrayList<>();
     attempt(broker, () -> led.addAll(admin.replicas().ledBy(broker.id())));
     restart.run();
+    waits.clear();
     attempt(broker, () -> admin.replicas().lead(led));
   }
 

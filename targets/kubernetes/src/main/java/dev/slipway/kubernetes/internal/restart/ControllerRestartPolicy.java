@@ -4,6 +4,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -33,6 +34,7 @@ record ControllerRestartPolicy(Supplier<ControllerLook> status) implements Resta
   public Optional<String> whyNotNow(NodePlan controller) {
     ControllerLook now = status.get();
     return now.whyNotWhole()
+        .filter(reason -> !now.behind().equals(List.of(controller.id())))
         .or(
             () ->
                 Optional.of("controllers " + now.strangers() + " have not joined the quorum yet")

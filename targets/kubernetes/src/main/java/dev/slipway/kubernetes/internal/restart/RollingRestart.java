@@ -19,9 +19,11 @@ import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,6 +49,10 @@ public final class RollingRestart {
   private final KubernetesAccess access;
   private final PreRestartHook precautions;
   private final SequentialRestart turns;
+
+  /** The uids of the deleted pods whose successors haven't been ready yet, by their names. */
+  private final Map<String, String> replaced = new HashMap<>();
+
   private int total;
   private int begun;
 
@@ -77,27 +83,19 @@ public final class RollingRestart {
    * @param outdated the names of the nodes to restart
    */
   public void run(WorkloadPlan workload, Collection<String> outdated) {
-    await.logsLoaded(
-        outdated.stream()
-            .filter(name -> workload.nodes().stream().anyMatch(node -> node.name().equals(name)))
-            .toList());
+    List<NodePlan> nodes = nodes(workload, outdated);
+    List<String> names = nodes.stream().map(NodePlan::name).toList();
+    await.logsLoaded(names);
     await.recovered(outdated, RECOVERY);
-    List<NodePlan> nodes =
-        workload.nodes().stream().filter(node -> outdated.contains(node.name())).toList();
-    Set<Integer> registered = registered(workload, nodes);
-    List<NodePlan> idle =
-        nodes.stream()
-            .filter(
-                node ->
-                    !await.serves(node.name())
-                        && !mayBeNeeded(workload, node)
-                        && !registered.contains(node.id()))
-            .toList();
+    // A broker may have crashed meanwhile.
+    await.logsLoaded(names);
+    List<NodePlan> idle = idle(workload, nodes);
     total = nodes.size();
     begun = 0;
     if (!idle.isEmpty()) {
       restart(workload, idle);
     }
+    awaitStarts(workload);
     List<NodePlan> serving = new ArrayList<>(nodes);
     serving.removeAll(idle);
     for (NodePlan node : List.copyOf(serving)) {
@@ -117,6 +115,53 @@ public final class RollingRestart {
             node -> precautions.around(node, () -> restart(workload, List.of(node))));
       }
     }
+  }
+
+  /**
+   * Deletes the outdated pods that don't serve, and returns when their successors exist. It waits
+   * for no other pod, since those may need these to become ready.
+   */
+  public void replaceIdle(Collection<String> outdated) {
+    for (WorkloadPlan workload : access.plan().workloads()) {
+      List<NodePlan> nodes = nodes(workload, outdated);
+      boolean othersServe =
+          workload.nodes().stream()
+              .allMatch(node -> outdated.contains(node.name()) || await.serves(node.name()));
+      if (!othersServe) {
+        await.recovered(nodes.stream().map(NodePlan::name).toList(), RECOVERY);
+      }
+      List<NodePlan> idle =
+          idle(
+              workload,
+              nodes.stream()
+                  .filter(
+                      node ->
+                          !(othersServe && await.mayRecover(node.name()))
+                              && !await.loadsLogs(node.name()))
+                  .toList());
+      if (!idle.isEmpty()) {
+        total = idle.size();
+        begun = 0;
+        delete(workload, idle, PodResource::delete);
+      }
+    }
+    await.existing(replaced.keySet(), outdated, Set.copyOf(replaced.values()));
+  }
+
+  private static List<NodePlan> nodes(WorkloadPlan workload, Collection<String> names) {
+    return workload.nodes().stream().filter(node -> names.contains(node.name())).toList();
+  }
+
+  /** Returns those nodes that neither serve nor are needed. */
+  private List<NodePlan> idle(WorkloadPlan workload, List<NodePlan> nodes) {
+    Set<Integer> registered = registered(workload, nodes);
+    return nodes.stream()
+        .filter(
+            node ->
+                !await.serves(node.name())
+                    && !mayBeNeeded(workload, node)
+                    && !registered.contains(node.id()))
+        .toList();
   }
 
   /**
@@ -154,7 +199,8 @@ public final class RollingRestart {
       running.retainAll(admin.replicas().racks().keySet());
       return running;
     } catch (IllegalStateException brokersUnavailable) {
-      return Set.of();
+      // Without a response, each of them may be in use.
+      return running;
     }
   }
 
@@ -210,22 +256,34 @@ public final class RollingRestart {
 
   private void restart(
       WorkloadPlan workload, List<NodePlan> nodes, Consumer<? super PodResource> deletion) {
-    DeletedTopicSettings settings = new DeletedTopicSettings(access);
-    settings.beforeStart(workload.role());
+    delete(workload, nodes, deletion);
+    awaitStarts(workload);
+  }
+
+  private void delete(
+      WorkloadPlan workload, List<NodePlan> nodes, Consumer<? super PodResource> deletion) {
+    new DeletedTopicSettings(access).beforeStart(workload.role());
     precautions.requireLease();
     Map<String, Pod> before = watch.pods();
     for (NodePlan node : nodes) {
       begun++;
       tracker.report("rollout", workload.role().word() + " " + begun + " of " + total);
       tracker.report("restart", node.name());
-      deletion.accept(
-          client.pods().inNamespace(workload.identity().namespace()).withName(node.name()));
-    }
-    for (NodePlan node : nodes) {
       Pod old = before.get(node.name());
-      await.servingAnew(node.name(), old == null ? "" : old.getMetadata().getUid());
+      if (old != null) {
+        deletion.accept(
+            client.pods().inNamespace(workload.identity().namespace()).withName(node.name()));
+      }
+      replaced.put(node.name(), old == null ? "" : old.getMetadata().getUid());
+    }
+  }
+
+  /** Waits until the successors of the deleted pods of a workload serve. */
+  private void awaitStarts(WorkloadPlan workload) {
+    for (NodePlan node : nodes(workload, replaced.keySet())) {
+      await.servingAnew(node.name(), Objects.requireNonNull(replaced.remove(node.name())));
       tracker.reach(List.of(node.name(), access.plan().spec()));
-      settings.afterStart(workload.role(), node.id());
+      new DeletedTopicSettings(access).afterStart(workload.role(), node.id());
     }
   }
 }

@@ -1,21 +1,28 @@
 package dev.slipway.kubernetes.internal.restart;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Restarts nodes one after the other, each as soon as the {@link RestartPolicy} allows it. */
 final class SequentialRestart {
+  private static final int CHECKED_AT_ONCE = 5;
+
+  /** The wait after which the leader may restart before other nodes. */
+  private static final Duration WAIT_BEFORE_LEADER = Duration.ofMinutes(1);
+
   private static final Duration SHORTEST = Duration.ofMillis(500);
   private static final Duration LONGEST = Duration.ofSeconds(5);
 
@@ -65,10 +72,12 @@ final class SequentialRestart {
       if (remaining.size() < nodes.size()) {
         precautions.run();
       }
-      NodePlan node = next(remaining);
-      while (awaitTurn(node, policy)) {
+      Turn turn = awaitTurn(remaining, next(remaining), last, policy);
+      while (turn.isDelayed()) {
         precautions.run();
+        turn = awaitTurn(remaining, turn.node(), last, policy);
       }
+      NodePlan node = turn.node();
       policy.restart(node, () -> restart.accept(node));
       remaining.remove(node);
     }
@@ -86,31 +95,72 @@ final class SequentialRestart {
         .orElse(first);
   }
 
-  /** Waits until a node may restart, and returns whether it had to wait. */
-  private boolean awaitTurn(NodePlan node, RestartPolicy policy) {
-    AtomicBoolean reported = new AtomicBoolean();
-    Optional<String> reason =
+  /** A node that may restart, and whether that took a wait. */
+  private record Turn(NodePlan node, boolean isDelayed) {}
+
+  /**
+   * Waits until the preferred node or another one may restart. The other one may be the reason for
+   * the wait.
+   */
+  private Turn awaitTurn(
+      List<NodePlan> remaining, NodePlan preferred, int last, RestartPolicy policy) {
+    List<NodePlan> others = new ArrayList<>(remaining);
+    others.remove(preferred);
+    Deadline shortWait =
+        Deadline.exact(Collections.min(List.of(WAIT_BEFORE_LEADER, tracker.limit().dividedBy(4))));
+    List<String> reasons = new ArrayList<>();
+    Optional<NodePlan> allowed =
         tracker
             .deadline()
             .poll(
                 SHORTEST,
                 LONGEST,
                 () -> {
-                  Optional<String> now =
-                      unreachableOthers.apply(node).values().stream()
+                  // The others come first, so that none is chosen because the cluster has just
+                  // recovered.
+                  Optional<NodePlan> other =
+                      reasons.isEmpty()
+                          ? Optional.empty()
+                          : anyAllowed(
+                              others,
+                              node ->
+                                  (node.id() != last || shortWait.passed())
+                                      && policy.whyNotNow(node).isEmpty());
+                  Optional<String> reason =
+                      unreachableOthers.apply(preferred).values().stream()
                           .findFirst()
-                          .or(() -> policy.whyNotNow(node));
-                  if (now.isPresent() && !reported.getAndSet(true)) {
-                    tracker.report("restart", node.name() + " waits: " + now.get());
+                          .or(() -> policy.whyNotNow(preferred));
+                  if (reason.isEmpty()) {
+                    return Optional.of(preferred);
                   }
-                  now.ifPresent(why -> whileDelayed.accept(node));
-                  return now;
+                  if (reasons.isEmpty()) {
+                    tracker.report("restart", preferred.name() + " waits: " + reason.get());
+                  }
+                  reasons.add(reason.get());
+                  whileDelayed.accept(preferred);
+                  return other;
                 },
-                Optional::isEmpty);
-    if (reason.isPresent()) {
-      throw stuck(node, reason.get());
-    }
-    return reported.get();
+                Optional::isPresent);
+    return new Turn(
+        allowed.orElseThrow(() -> stuck(preferred, reasons.get(reasons.size() - 1))),
+        !reasons.isEmpty());
+  }
+
+  /**
+   * Checks some nodes, and moves them to the end of the list. Each check may read all partitions.
+   */
+  private Optional<NodePlan> anyAllowed(List<NodePlan> nodes, Predicate<NodePlan> mayRestart) {
+    Optional<NodePlan> allowed =
+        nodes.stream()
+            .limit(CHECKED_AT_ONCE)
+            .filter(
+                node ->
+                    !tracker.deadline().passed()
+                        && mayRestart.test(node)
+                        && unreachableOthers.apply(node).isEmpty())
+            .findFirst();
+    Collections.rotate(nodes, -Math.min(CHECKED_AT_ONCE, nodes.size()));
+    return allowed;
   }
 
   private NotReadyException stuck(NodePlan next, String reason) {

@@ -6,12 +6,13 @@ import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The policy for ZooKeeper servers: the leader is the last, and a server restarts only while all
- * servers serve in the quorum.
+ * other servers serve in the quorum.
  */
 final class ZooKeeperRestartPolicy implements RestartPolicy {
   private static final Duration ANSWER = Duration.ofSeconds(2);
@@ -39,10 +40,7 @@ final class ZooKeeperRestartPolicy implements RestartPolicy {
         access.plan().servers(), serves, id -> access.nodes().status(id, ANSWER));
   }
 
-  /**
-   * {@inheritDoc} An incomplete quorum may be about to elect another leader, so its leader isn't
-   * returned.
-   */
+  /** {@inheritDoc} A leader without a majority is about to step down, so it isn't returned. */
   @Override
   public Last last() {
     if (servers.size() == 1) {
@@ -50,14 +48,18 @@ final class ZooKeeperRestartPolicy implements RestartPolicy {
     }
     ZooKeeperQuorumStatus now = status.get();
     Optional<String> broken = now.whyNotWhole();
-    return broken.isEmpty() && now.leader().isPresent()
+    return 2 * now.silent().size() < servers.size() && now.leader().isPresent()
         ? Last.of(now.leader().getAsInt())
         : Last.unknown(broken.orElse("no ZooKeeper server leads"));
   }
 
   @Override
   public Optional<String> whyNotNow(NodePlan server) {
-    return status.get().whyNotWhole();
+    ZooKeeperQuorumStatus now = status.get();
+    return now.whyNotWhole()
+        .filter(
+            reason ->
+                now.leader().isEmpty() || !now.silent().keySet().equals(Set.of(server.name())));
   }
 
   @Override

@@ -6,6 +6,7 @@ import static dev.slipway.kubernetes.change.Risk.Kind.IRREVERSIBLE;
 import static dev.slipway.kubernetes.change.Risk.Kind.WEAKENS_SECURITY;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.AclPlan;
@@ -61,7 +62,8 @@ public final class DeltaRisks {
           new Rule("forceSync", becomes("no"), LOSS),
           new Rule(
               "min\\.insync\\.replicas",
-              delta -> amount(delta.after(), 0) > amount(delta.before(), 1),
+              delta ->
+                  SettingValues.limit(delta.after(), 0) > SettingValues.limit(delta.before(), 1),
               REFUSAL),
           new Rule(
               "max\\.message\\.bytes|message\\.max\\.bytes",
@@ -91,9 +93,10 @@ public final class DeltaRisks {
               "kafka\\.layout\\.(headlessService|clientService|shortLoadBalancerNames|ports.*)",
               delta -> true,
               ADDRESS),
+          new Rule("(quorum|kafka\\.jmx)\\.exposure\\..*", DeltaRisks::wasSet, ADDRESS),
           new Rule(
-              "(quorum|kafka\\.jmx)\\.exposure\\..*|networkPolicies\\.clients.*",
-              DeltaRisks::wasSet,
+              "(quorum|kafka\\.jmx|monitoring\\.prometheus)\\.exposure\\.sourceRanges",
+              delta -> !wasSet(delta),
               ADDRESS),
           new Rule(
               "(quorum|kafka\\.jmx|monitoring\\.prometheus)\\.exposure\\.kind",
@@ -155,6 +158,9 @@ public final class DeltaRisks {
   }
 
   private static List<Risk> of(Delta delta) {
+    if (DeltaTexts.keepsValue(delta)) {
+      return List.of();
+    }
     if (delta.subject() instanceof Subject.Acl entry) {
       return of(entry.acl(), isSet(delta));
     }
@@ -221,21 +227,12 @@ public final class DeltaRisks {
 
   /** Checks whether an amount falls, or may, since one of its values isn't known. */
   private static boolean mayFall(Delta delta) {
-    return amount(delta.after(), 0) < amount(delta.before(), Long.MAX_VALUE);
+    return SettingValues.limit(delta.after(), 0)
+        < SettingValues.limit(delta.before(), Long.MAX_VALUE);
   }
 
   private static boolean mayRise(Delta delta) {
-    return amount(delta.after(), Long.MAX_VALUE) > amount(delta.before(), Long.MAX_VALUE);
-  }
-
-  /** Returns an amount. A negative one means that there is no limit. */
-  private static long amount(Optional<String> value, long unknown) {
-    return value
-        .map(String::strip)
-        .filter(text -> text.matches("-?\\d+"))
-        .map(
-            text ->
-                text.startsWith("-") || text.length() > 18 ? Long.MAX_VALUE : Long.parseLong(text))
-        .orElse(unknown);
+    return SettingValues.limit(delta.after(), Long.MAX_VALUE)
+        > SettingValues.limit(delta.before(), Long.MAX_VALUE);
   }
 }

@@ -1,16 +1,18 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExistingZooKeeper;
-import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.DeltaTexts;
@@ -22,18 +24,22 @@ import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.PlannedSettings;
+import dev.slipway.kubernetes.internal.setting.RunningVersions;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
+import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +50,7 @@ import java.util.stream.Stream;
 final class KafkaComparison {
   private static final String ALL = "topics, settings and users";
   private static final int MOST_NAMES = 5;
+  private static final int MOST_TOPICS = 30;
 
   private final DeployContext context;
   private final Difference difference;
@@ -60,16 +67,22 @@ final class KafkaComparison {
   private List<Delta> topics;
   private List<Delta> users;
   private boolean hasFailed;
+  private final Set<String> outdated = new TreeSet<>();
+  private final Map<String, String> interrupted = new TreeMap<>();
+  private final boolean restartsAllBrokers;
+  private Optional<BrokerProtocol> unfinalized = Optional.empty();
 
   private KafkaComparison(
       DeployContext context,
       Difference difference,
       Optional<ClusterPlan> deployed,
-      ClusterPlan goal) {
+      ClusterPlan goal,
+      boolean restartsAllBrokers) {
     this.context = context;
     this.difference = difference;
     this.deployed = deployed;
     this.goal = goal;
+    this.restartsAllBrokers = restartsAllBrokers;
     Optional<ClusterPlan> started = deployed.filter(this::hasStarted);
     this.topics =
         PlannedChanges.topics(started.map(ClusterPlan::topics).orElse(List.of()), goal.topics());
@@ -87,13 +100,22 @@ final class KafkaComparison {
    * Reads the running Kafka. Nothing is changed.
    *
    * @param goal the plan after all stages
+   * @param restartsAllBrokers whether a later stage restarts the brokers
    */
   static KafkaComparison read(
       DeployContext context,
       Difference difference,
       Optional<ClusterPlan> deployed,
-      ClusterPlan goal) {
-    KafkaComparison comparison = new KafkaComparison(context, difference, deployed, goal);
+      ClusterPlan goal,
+      boolean restartsAllBrokers) {
+    KafkaComparison comparison =
+        new KafkaComparison(context, difference, deployed, goal, restartsAllBrokers);
+    if (difference.lacksState()) {
+      comparison.notCompared.add(
+          "the former specification, since ConfigMap "
+              + OwnerObject.name(goal.name())
+              + " is missing");
+    }
     deployed.filter(comparison::hasStarted).ifPresent(comparison::read);
     return comparison;
   }
@@ -110,6 +132,31 @@ final class KafkaComparison {
   /** Checks whether a part is missing that another attempt may be able to read. */
   boolean hasFailed() {
     return hasFailed;
+  }
+
+  /** Returns the names of the brokers that report other settings than their planned files. */
+  Set<String> outdated() {
+    return outdated;
+  }
+
+  /** Returns the reported version of the cluster's features, if the deployment can raise them. */
+  Optional<BrokerProtocol> unfinalized() {
+    return unfinalized;
+  }
+
+  /** Returns the risk for the topics that can't keep their minimum while a broker restarts. */
+  Optional<Risk> interruption() {
+    List<String> named =
+        interrupted.entrySet().stream()
+            .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
+            .toList();
+    return named.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Risk(
+                Risk.Kind.INTERRUPTS_CLIENTS,
+                "topics refuse records with acks=all while a broker restarts: "
+                    + ShortList.of(named, MOST_TOPICS)));
   }
 
   List<String> notCompared() {
@@ -132,7 +179,7 @@ final class KafkaComparison {
                             new Subject.Settings(),
                             name,
                             value,
-                            goal.spec().kafka().settings().get(name)))));
+                            goal.brokers().get(0).config().values().get(name)))));
       }
       ofPods.put(role, lines);
     }
@@ -182,7 +229,7 @@ final class KafkaComparison {
           isReady.getOrDefault(false, List.of()).stream().map(BrokerPlan::name).toList();
       if (!unready.isEmpty()) {
         notCompared.add(
-            "advertised addresses and certificates, since brokers aren't ready: "
+            "advertised addresses, certificates and the settings of single brokers, since brokers aren't ready: "
                 + ShortList.of(unready, MOST_NAMES));
       }
     }
@@ -194,6 +241,10 @@ final class KafkaComparison {
     try (ClusterAdmin admin = access.admin()) {
       attempt("topics", () -> readTopics(running, admin));
       attempt("settings", () -> readSettings(running, admin));
+      attempt("topics that restarts interrupt", () -> readInterruptions(running, admin));
+      attempt(
+          "versions",
+          () -> unfinalized = RunningVersions.unfinalized(goal, admin, difference.changesImage()));
       if (SecurityUpdater.isSecured(running) && SecurityUpdater.isSecured(plan())) {
         attempt(
             "users",
@@ -227,15 +278,50 @@ final class KafkaComparison {
 
   private void readSettings(ClusterPlan running, ClusterAdmin admin) {
     DynamicBrokerConfigs configs = new DynamicBrokerConfigs(running, admin, context.tracker());
-    Map<String, String> files = difference.settings().after();
-    settings.putAll(configs.others(files));
+    PlannedSettings planned = new PlannedSettings(difference.rendered());
+    settings.putAll(configs.others(planned.live()));
+    settings.putAll(configs.hiding(planned.byRestart()));
     settings.putAll(
-        configs.leftOut(files.keySet(), new DeploymentAnnotations(context.target(), running)));
-    if (!Collections.disjoint(difference.outdated(), PodNames.nodes(running, NodeRole.BROKER))) {
-      Map<String, String> stored = new TreeMap<>(running.spec().kafka().settings());
-      stored.entrySet().retainAll(goal.spec().kafka().settings().entrySet());
-      stored.keySet().removeIf(name -> files.containsKey(name) || Secrets.isSecret(name));
-      untilRestart.putAll(configs.reported(stored));
+        configs.leftOut(
+            planned.dynamicNames(), new DeploymentAnnotations(context.target(), running)));
+    Map<String, String> stored = running.brokers().get(0).config().values();
+    Map<String, String> next = goal.brokers().get(0).config().values();
+    List<String> brokers = PodNames.nodes(running, NodeRole.BROKER);
+    planned
+        .outdated(admin, broker -> brokers.contains(broker) && difference.isReady(broker))
+        .forEach(
+            (broker, deltas) -> {
+              outdated.add(broker);
+              // The summary has the changes of the specification already.
+              deltas.stream()
+                  .filter(
+                      delta ->
+                          Objects.equals(stored.get(delta.path()), next.get(delta.path()))
+                              && delta.after().equals(Optional.ofNullable(next.get(delta.path()))))
+                  .forEach(delta -> untilRestart.put(delta.path(), delta.before().orElseThrow()));
+            });
+  }
+
+  private void readInterruptions(ClusterPlan running, ClusterAdmin admin) {
+    List<Integer> restarting =
+        running.brokers().stream()
+            .filter(
+                broker ->
+                    restartsAllBrokers
+                        || outdated.contains(broker.name())
+                        || difference.outdated().contains(broker.name()))
+            .map(BrokerPlan::id)
+            .toList();
+    if (!restarting.isEmpty() && goal.brokers().size() > 1) {
+      interrupted.putAll(admin.topicsInterruptedBy(restarting));
+      // Replicas are added before the first restart.
+      topics.stream()
+          .filter(
+              delta ->
+                  delta.path().equals(Subject.Topic.REPLICAS)
+                      && SettingValues.limit(delta.after(), 0)
+                          > SettingValues.limit(delta.before(), 0))
+          .forEach(delta -> interrupted.remove(delta.subject().name()));
     }
   }
 

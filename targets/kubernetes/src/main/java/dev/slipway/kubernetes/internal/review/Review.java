@@ -95,10 +95,21 @@ public final class Review {
 
   /** Returns the changes, with those that would be refused. */
   Changes changes(Preconditions preconditions) {
-    KafkaComparison kafka = KafkaComparison.read(context, difference, deployed, goal);
+    // Without the state, the brokers are expected to have the planned listeners.
+    Optional<ClusterPlan> running =
+        deployed.or(() -> Optional.of(goal).filter(planned -> difference.lacksState()));
+    KafkaComparison kafka =
+        KafkaComparison.read(
+            context,
+            difference,
+            running,
+            goal,
+            stage.remaining(true).stream()
+                .anyMatch(later -> later.restarts().contains(NodeRole.BROKER)));
     Difference compared =
         difference
             .with(kafka.drift(options))
+            .restarting(kafka.outdated())
             .refusing(preconditions.refusedChanges(difference))
             .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
             .refusing(context.applier().withoutNamespace(difference.objects().keySet()));
@@ -109,23 +120,27 @@ public final class Review {
         .map(NodeRacks::changes)
         .filter(changes -> !changes.isEmpty())
         .ifPresent(changes -> steps.add(new Step(Step.Kind.OBJECTS, "for racks", changes)));
-    finalization().ifPresent(steps::add);
+    finalization(kafka).ifPresent(steps::add);
     List<Stage> stages = stage.remaining(!steps.isEmpty());
     List<Step> all = stage.withStages(new Changes(steps)).steps();
     return new Changes(
         all,
         new Summary(
             options.map(SpecChanges::lines).orElse(List.of()),
-            restarts(stages),
-            deployed
-                .map(
-                    before ->
-                        Stream.concat(
-                                SpecRisks.of(before, goal, options.orElseThrow(), kafka.deltas())
-                                    .stream(),
-                                new StepRisks(difference, all, stages).all().stream())
-                            .toList())
-                .orElse(List.of()),
+            restarts(compared, stages),
+            running.isEmpty()
+                ? List.of()
+                : Stream.of(
+                        deployed
+                            .map(
+                                before ->
+                                    SpecRisks.of(
+                                        before, goal, options.orElseThrow(), kafka.deltas()))
+                            .orElseGet(() -> DeltaRisks.of(kafka.deltas())),
+                        new StepRisks(compared, all, stages).all(),
+                        kafka.interruption().stream().toList())
+                    .flatMap(List::stream)
+                    .toList(),
             approval(all) + (kafka.hasFailed() ? PARTIAL : ""),
             kafka.notCompared()),
         // The plan after a migration also has the errors that its phases have made obsolete.
@@ -135,10 +150,9 @@ public final class Review {
   }
 
   /** Returns the step that raises the features of a cluster that has KRaft or gets it. */
-  private Optional<Step> finalization() {
+  private Optional<Step> finalization(KafkaComparison kafka) {
     if (target.options().transition().holdsBeforeFinalizing()
-        || !(goal.quorum() instanceof QuorumPlan.Kraft)
-        || deployed.isEmpty()) {
+        || !(goal.quorum() instanceof QuorumPlan.Kraft)) {
       return Optional.empty();
     }
     Optional<BrokerProtocol> next = BrokerProtocol.of(goal.spec().kafka());
@@ -150,25 +164,29 @@ public final class Review {
             : recorded.stream()
                 .flatMap(text -> BrokerProtocol.of(text).stream())
                 .findFirst()
-                .or(() -> BrokerProtocol.of(deployed.get().spec().kafka()))
+                .or(() -> deployed.flatMap(before -> BrokerProtocol.of(before.spec().kafka())))
                 .filter(used -> next.filter(version -> version.compareTo(used) > 0).isPresent())
                 .map(BrokerProtocol::toString);
-    return present.map(
-        used ->
-            new Step(
-                Step.Kind.FINALIZE,
-                "the upgrade",
-                List.of(
-                    new Change(
-                        Action.PATCH,
-                        "metadata.version and other features",
-                        JsonLeaves.change(used, next.orElseThrow().toString(), false)
-                            + "; holdBeforeFinalizing() keeps the way back"))));
+    return kafka
+        .unfinalized()
+        .map(BrokerProtocol::toString)
+        .or(() -> present)
+        .map(
+            used ->
+                new Step(
+                    Step.Kind.FINALIZE,
+                    "the upgrade",
+                    List.of(
+                        new Change(
+                            Action.PATCH,
+                            "metadata.version and other features",
+                            JsonLeaves.change(used, next.orElseThrow().toString(), false)
+                                + "; holdBeforeFinalizing() keeps the way back"))));
   }
 
   /** Counts the pods that restart in any stage, also those that a later stage removes. */
-  private int restarts(List<Stage> stages) {
-    Set<String> pods = new HashSet<>(difference.outdated());
+  private int restarts(Difference compared, List<Stage> stages) {
+    Set<String> pods = new HashSet<>(compared.outdated());
     // A ZooKeeper server that is removed restarts first if it leads.
     goal.workload(NodeRole.ZOOKEEPER)
         .ifPresent(

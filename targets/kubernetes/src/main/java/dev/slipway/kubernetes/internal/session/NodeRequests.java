@@ -11,6 +11,7 @@ import dev.slipway.core.plan.VoterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.core.probe.ServerStatus;
+import dev.slipway.core.replica.PartitionReplicas;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +41,10 @@ public interface NodeRequests extends BrokerSecurity.Source {
    * none of the cluster's.
    */
   OptionalInt brokerAt(Endpoint address, ListenerPlan listener, int expected, Duration limit)
+      throws IOException;
+
+  /** Returns the end offsets of replicas on one broker, which needn't lead them. */
+  Map<PartitionReplicas, Long> endOffsets(int broker, List<PartitionReplicas> partitions)
       throws IOException;
 
   /** Reads the settings of topics from the log of the KRaft controllers. */

@@ -4,6 +4,7 @@ import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,21 @@ public final class Ownership {
 
   public static boolean isOf(String cluster, HasMetadata object) {
     return owner(object).equals(selector(cluster));
+  }
+
+  /**
+   * Checks whether an object has the labels of a cluster only because they were copied: by {@code
+   * kubectl expose}, or with a whole object that Slipway had applied.
+   */
+  public static boolean isCopy(HasMetadata object) {
+    List<String> managers =
+        object.getMetadata().getManagedFields().stream()
+            .map(entry -> String.valueOf(entry.getManager()))
+            .toList();
+    return !managers.isEmpty()
+        && managers.stream().noneMatch(manager -> manager.startsWith(FIELD_MANAGER))
+        && (managers.contains("kubectl-expose")
+            || object.getMetadata().getAnnotations().containsKey(APPLIED));
   }
 
   /** Checks whether the object gives brokers a name in a namespace of clients. */

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -8,10 +9,13 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
+import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.core.settings.Setting;
+import dev.slipway.core.settings.SettingsCatalog;
+import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -66,8 +70,93 @@ public final class DynamicBrokerConfigs {
       deleted.remove(KEPT_BY_KRAFT);
     }
     if (!deleted.isEmpty()) {
+      names.stream()
+          .filter(LiveSettings.THREADS::contains)
+          .forEach(name -> steps().approach(name, inFiles(name)));
       admin.changeAll(deleted, tracker.left());
     }
+  }
+
+  /** Returns the value to which running brokers return without a dynamic one. */
+  private String inFiles(String name) {
+    return admin.settings(Set.of(name), running()).values().stream()
+        .flatMap(broker -> Stream.ofNullable(broker.get(name)))
+        .flatMap(setting -> setting.inFile().stream())
+        .findFirst()
+        .orElseGet(() -> byDefault(name));
+  }
+
+  private String byDefault(String name) {
+    return SettingsCatalog.kafkaBroker(plan.spec().kafka().version())
+        .find(name)
+        .flatMap(Setting::defaultValue)
+        .orElse("");
+  }
+
+  private ThreadSteps steps() {
+    return new ThreadSteps(admin, running(), tracker, applyTimeout);
+  }
+
+  /** Sets values for all brokers, in one request after the steps for numbers of threads. */
+  void set(Map<String, String> values, Duration limit) {
+    Map<String, Optional<String>> changes = new TreeMap<>();
+    values.forEach(
+        (name, value) -> {
+          if (LiveSettings.THREADS.contains(name)) {
+            steps().approach(name, value);
+          }
+          changes.put(name, Optional.of(value));
+        });
+    admin.changeAll(changes, limit);
+  }
+
+  /**
+   * Makes sure that a broker that restarts uses its new file. A dynamic value would hide a bad one
+   * until its deletion, and then all brokers would get the bad one at once. And a KRaft broker
+   * ignores all dynamic values if a number of threads among them is too far from its file.
+   */
+  public void prepareRestarts(PlannedSettings planned, DeploymentAnnotations notes) {
+    Map<String, String> threads = new TreeMap<>(planned.live());
+    threads.keySet().retainAll(LiveSettings.THREADS);
+    Set<String> hiding = new TreeSet<>(others(planned.byRestart()).keySet());
+    for (String name : notes.read(AnnotationKey.REMOVED_SETTINGS)) {
+      if (planned.dynamicNames().contains(name) || LiveSettings.isHarmless(name)) {
+        continue;
+      }
+      if (LiveSettings.THREADS.contains(name)) {
+        threads.put(name, byDefault(name));
+      } else {
+        hiding.add(name);
+      }
+    }
+    threads.keySet().retainAll(others(threads).keySet());
+    try {
+      delete(hiding);
+      if (!threads.isEmpty()) {
+        set(threads, tracker.left());
+      }
+    } catch (RequestRefusedException refusal) {
+      tracker.report("settings", "can't be changed while brokers run: " + refusal.getMessage());
+    }
+  }
+
+  /** Returns the dynamic values that hide what brokers have in their files already. */
+  public Map<String, String> hiding(Map<String, String> files) {
+    Map<String, String> values = new TreeMap<>();
+    if (!files.isEmpty()) {
+      inForce(files)
+          .values()
+          .forEach(
+              broker ->
+                  broker.forEach(
+                      (name, used) -> {
+                        String wanted = files.getOrDefault(name, "");
+                        if (!isInForce(wanted, used) && startedWith(Map.of(name, wanted), broker)) {
+                          values.put(name, used.value());
+                        }
+                      }));
+    }
+    return values;
   }
 
   /**
@@ -86,28 +175,23 @@ public final class DynamicBrokerConfigs {
 
   /** Returns the values of running brokers that differ from these files, by the setting's name. */
   public Map<String, String> others(Map<String, String> files) {
-    return others(files, Optional.of("nothing"));
-  }
-
-  private Map<String, String> others(Map<String, String> files, Optional<String> ifMissing) {
+    if (files.isEmpty()) {
+      return Map.of();
+    }
     Map<String, String> others = new TreeMap<>();
     for (Map<String, SettingInForce> broker : admin.settings(files.keySet(), running()).values()) {
       files.forEach(
           (name, wanted) -> {
             if (!isInForce(wanted, broker.get(name))) {
-              Optional.ofNullable(broker.get(name))
-                  .map(SettingInForce::value)
-                  .or(() -> ifMissing)
-                  .ifPresent(value -> others.putIfAbsent(name, value));
+              others.putIfAbsent(
+                  name,
+                  Optional.ofNullable(broker.get(name))
+                      .map(SettingInForce::value)
+                      .orElse("nothing"));
             }
           });
     }
     return others;
-  }
-
-  /** Returns the differing values without the settings of plug-ins, which brokers don't report. */
-  public Map<String, String> reported(Map<String, String> files) {
-    return files.isEmpty() ? Map.of() : others(files, Optional.empty());
   }
 
   /** Returns the values of running brokers that {@link #deleteLeftOut} would delete. */
@@ -159,7 +243,12 @@ public final class DynamicBrokerConfigs {
     }
     Map<String, String> refused = refused(differing);
     if (!refused.isEmpty()) {
-      return toBeRestarted(refused, inForce);
+      List<String> restarting = toBeRestarted(refused, inForce);
+      if (restarting.isEmpty()) {
+        // Before their restarts, brokers would return to the values of older files.
+        delete(refused.keySet());
+      }
+      return restarting;
     }
     tracker.report("settings", "changed for all brokers: " + differing);
     return unableToTake(differing);
@@ -172,19 +261,16 @@ public final class DynamicBrokerConfigs {
    * @return the settings that were refused
    */
   private Map<String, String> refused(Map<String, String> wanted) {
-    Map<String, Optional<String>> changes = new TreeMap<>();
-    wanted.forEach((name, value) -> changes.put(name, Optional.of(value)));
     try {
-      admin.changeAll(changes, tracker.left());
+      set(wanted, tracker.left());
       return Map.of();
-    } catch (IllegalStateException refusal) {
+    } catch (RequestRefusedException refusal) {
       Map<String, String> refused = new TreeMap<>(wanted);
       if (wanted.size() > 1) {
         refused.clear();
         wanted.forEach((name, value) -> refused.putAll(refused(Map.of(name, value))));
       } else {
         tracker.report("settings", "can't be changed while brokers run: " + refusal.getMessage());
-        delete(wanted.keySet());
       }
       return refused;
     }
@@ -242,7 +328,7 @@ public final class DynamicBrokerConfigs {
   }
 
   private static boolean isInForce(String wanted, @Nullable SettingInForce there) {
-    return there != null && (there.changed() || isSame(wanted, there.value()));
+    return there != null && (there.changed() || SettingValues.areSame(wanted, there.value()));
   }
 
   private static boolean startedWith(
@@ -252,23 +338,7 @@ public final class DynamicBrokerConfigs {
             setting ->
                 Optional.ofNullable(inForce.get(setting.getKey()))
                     .flatMap(SettingInForce::inFile)
-                    .filter(inFile -> isSame(setting.getValue(), inFile))
+                    .filter(inFile -> SettingValues.areSame(setting.getValue(), inFile))
                     .isPresent());
-  }
-
-  /**
-   * Compares two values as numbers if possible, since brokers return parsed values: {@code 0.50}
-   * becomes {@code 0.5}.
-   */
-  private static boolean isSame(String one, String other) {
-    String plain = one.replace(" ", "");
-    if (plain.equalsIgnoreCase(other.replace(" ", ""))) {
-      return true;
-    }
-    try {
-      return new BigDecimal(plain).compareTo(new BigDecimal(other)) == 0;
-    } catch (NumberFormatException text) {
-      return false;
-    }
   }
 }

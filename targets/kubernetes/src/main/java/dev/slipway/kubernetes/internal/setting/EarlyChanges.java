@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -36,12 +37,33 @@ public record EarlyChanges(
     ClusterAdmin admin,
     DeploymentAnnotations annotations,
     ProgressTracker tracker) {
+  private static final Pattern CLEANUP =
+      Pattern.compile("(log\\.)?(retention\\..*|cleanup\\.policy)");
   private static final String MINIMUM = "min.insync.replicas";
 
-  /** Sets the dynamic settings of these files. */
-  public void applySettings(Map<String, String> files) {
-    Map<String, String> others =
-        new TreeMap<>(new DynamicBrokerConfigs(deployed, admin, tracker).others(files));
+  /** Sets the live settings of these files, then changes the topics of a plan. */
+  public void apply(Map<String, String> files, ClusterPlan plan) {
+    DynamicBrokerConfigs configs = new DynamicBrokerConfigs(deployed, admin, tracker);
+    Map<String, String> others = new TreeMap<>(configs.others(files));
+    List<Delta> topics =
+        new ArrayList<>(TopicSettings.deltas(deployed.spec(), plan, admin, annotations));
+    String policy = "log." + TopicProtection.POLICY;
+    if (!configs.others(Map.of(policy, files.getOrDefault(policy, "delete"))).isEmpty()
+        || topics.stream()
+            .anyMatch(
+                delta ->
+                    delta.path().equals(TopicProtection.POLICY)
+                        && !delta.before().equals(delta.after()))) {
+      // One specification's retention with the other's policy could delete what both keep.
+      others.keySet().removeIf(CLEANUP.asMatchPredicate());
+      topics.removeIf(delta -> CLEANUP.matcher(delta.path()).matches());
+    }
+    applySettings(configs, files, others);
+    applyTopics(plan, topics);
+  }
+
+  private void applySettings(
+      DynamicBrokerConfigs configs, Map<String, String> files, Map<String, String> others) {
     others
         .entrySet()
         .removeIf(
@@ -55,19 +77,19 @@ public record EarlyChanges(
     annotations.add(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS, others.keySet());
     for (String name : others.keySet()) {
       attempt(
-          name, () -> admin.changeAll(Map.of(name, Optional.ofNullable(files.get(name))), limit()));
+          name, () -> configs.set(Map.of(name, Objects.requireNonNull(files.get(name))), limit()));
     }
   }
 
   /** Changes the settings of the topics of a plan, then adds missing topics and partitions. */
-  public void applyTopics(ClusterPlan plan) {
+  private void applyTopics(ClusterPlan plan, List<Delta> deltas) {
     Map<String, TopicPlan> planned =
         plan.topics().stream().collect(Collectors.toMap(TopicPlan::name, topic -> topic));
     Set<String> recorded = new TreeSet<>();
-    Map<String, Map<String, String>> changed = new TreeMap<>();
+    Map<String, Map<String, Optional<String>>> changed = new TreeMap<>();
 
     List<TopicPlan> grown = new ArrayList<>();
-    for (Delta delta : TopicSettings.deltas(deployed.spec(), plan, admin, annotations)) {
+    for (Delta delta : deltas) {
       TopicPlan topic = Objects.requireNonNull(planned.get(delta.subject().name()));
       if (delta.path().equals(Subject.Topic.WHOLE)) {
         grown.add(topic);
@@ -79,32 +101,17 @@ public record EarlyChanges(
           && !mayRaiseMinimum(delta)) {
         changed
             .computeIfAbsent(topic.name(), first -> new TreeMap<>())
-            .put(delta.path(), delta.after().get());
+            .put(delta.path(), delta.after());
         recorded.add(topic.name() + "/" + delta.path());
       }
     }
     annotations.add(DeploymentAnnotations.AnnotationKey.TOPIC_SETTINGS, recorded);
     if (!changed.isEmpty()) {
-      attempt("settings of topics", () -> admin.ensureTopics(withSettings(changed), limit()));
+      attempt("settings of topics", () -> admin.configureTopics(changed));
     }
     if (!grown.isEmpty()) {
       attempt("topics and partitions", () -> admin.ensureTopics(grown, limit()));
     }
-  }
-
-  /** Returns plans that change nothing of existing topics but these settings. */
-  private List<TopicPlan> withSettings(Map<String, Map<String, String>> settings) {
-    Map<String, Integer> partitions = admin.partitionCounts(settings.keySet());
-    return partitions.entrySet().stream()
-        .map(
-            topic ->
-                new TopicPlan(
-                    topic.getKey(),
-                    topic.getValue(),
-                    1,
-                    false,
-                    settings.getOrDefault(topic.getKey(), Map.of())))
-        .toList();
   }
 
   private static boolean mayRaiseMinimum(Delta delta) {

@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.setting;
 
-import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
@@ -16,12 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The broker settings that can change at run time, before and after a deployment.
  *
  * @param before the settings in the existing files; empty if there are no brokers yet
- * @param after the settings in the new files
+ * @param after the {@linkplain LiveSettings live settings} in the new files
  * @param leftOver the dynamic values of an interrupted deployment that are deleted
  */
 public record SettingChanges(
@@ -33,27 +34,24 @@ public record SettingChanges(
       ClusterPlan plan,
       Collection<? extends HasMetadata> there,
       Collection<? extends HasMetadata> wanted) {
-    // There are no files as long as a NodePort isn't assigned.
-    return new SettingChanges(
-        configured(plan, there),
-        plan.complete()
-            ? configured(plan, wanted)
-            : DynamicSettings.of(plan).among(plan.brokers().get(0).config().values()),
-        Map.of());
+    Map<String, String> before = new TreeMap<>(DynamicSettings.of(plan).among(file(plan, there)));
+    Map<String, String> after = DynamicSettings.of(plan).among(planned(plan, wanted));
+    before.keySet().removeAll(LiveSettings.byRestart(plan, after).keySet());
+    return new SettingChanges(before, LiveSettings.live(plan, after), Map.of());
   }
 
-  /**
-   * Returns the settings in the brokers' files that can change at run time. They are the same for
-   * each broker.
-   */
-  public static Map<String, String> configured(
-      ClusterPlan plan, Collection<? extends HasMetadata> objects) {
+  /** Returns the settings of the first broker among the objects of a plan. */
+  static Map<String, String> planned(ClusterPlan plan, Collection<? extends HasMetadata> wanted) {
+    // There are no files as long as a NodePort isn't assigned.
+    return plan.complete() ? file(plan, wanted) : plan.brokers().get(0).config().values();
+  }
+
+  /** Returns the settings in the first file of a broker among these objects. */
+  static Map<String, String> file(ClusterPlan plan, Collection<? extends HasMetadata> objects) {
     Map<String, Map<String, String>> files = BrokerConfigFiles.settings(objects);
     return plan.brokers().stream()
-        .map(BrokerPlan::name)
-        .filter(files::containsKey)
+        .flatMap(broker -> Stream.ofNullable(files.get(broker.name())))
         .findFirst()
-        .map(first -> DynamicSettings.of(plan).among(files.getOrDefault(first, Map.of())))
         .orElse(Map.of());
   }
 

@@ -12,12 +12,13 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,18 +81,27 @@ public final class TopicSettings {
 
   /**
    * Deletes the recorded settings from their topics, which then use the defaults of the brokers.
+   * The same request has the planned settings, since a new cleanup policy may replace a retention.
    */
   public static void deleteLeftOut(
-      ClusterPlan plan, ClusterAdmin admin, DeploymentAnnotations notes, Duration limit) {
+      ClusterPlan plan, ClusterAdmin admin, DeploymentAnnotations notes) {
     Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.TOPIC_SETTINGS));
     if (leftOut.isEmpty()) {
       return;
     }
     leftOut.removeAll(configured(plan));
-    Map<String, Set<String>> removed = new HashMap<>(byTopic(leftOut));
-    // A topic that is left out stays as it is.
-    removed.keySet().retainAll(plan.topics().stream().map(TopicPlan::name).collect(toSet()));
-    admin.forgetTopicSettings(removed, limit);
+    Map<String, Set<String>> removed = byTopic(leftOut);
+    Map<String, Map<String, Optional<String>>> changes = new TreeMap<>();
+    for (TopicPlan topic : plan.topics()) {
+      // A topic that is left out stays as it is.
+      if (removed.containsKey(topic.name())) {
+        Map<String, Optional<String>> values = new TreeMap<>();
+        topic.settings().forEach((name, value) -> values.put(name, Optional.of(value)));
+        removed.get(topic.name()).forEach(name -> values.put(name, Optional.empty()));
+        changes.put(topic.name(), values);
+      }
+    }
+    admin.configureTopics(changes);
     notes.write(AnnotationKey.TOPIC_SETTINGS, Set.of());
   }
 }

@@ -93,9 +93,11 @@ final class ApplyConfiguration implements DeploymentStep {
     if (deployed.isEmpty()) {
       // The state of a new cluster didn't exist when the deployment began.
       notes.write(AnnotationKey.UNFINISHED, Set.of("true"));
+      difference.settings().recordRemovedSettings(notes);
       new UnfinishedMarker(client, plan).set();
     }
     NodeRacks.of(context.target(), plan).ifPresent(NodeRacks::update);
+    BrokersWithData.keep(client, difference);
     for (WorkloadPlan nodes : DataValidation.of(plan)) {
       FirstStarts.exempt(nodes, difference.observed())
           .ifPresent(new ExemptNodes(client, nodes)::write);

@@ -49,6 +49,7 @@ final class ApplyStatefulSets implements DeploymentStep {
       Map<Boolean, List<HasMetadata>> ofBrokers =
           workloads.stream().collect(partitioningBy(set -> Ownership.named(set).equals(brokers)));
       context.applier().apply(ofBrokers.getOrDefault(false, List.of()));
+      RestartPods.replaceIdle(rollout);
       context.tracker().report("await", "the brokers start when the controllers are ready");
       pods.readiness()
           .servingOrRestartable(
@@ -57,12 +58,14 @@ final class ApplyStatefulSets implements DeploymentStep {
     }
     context.applier().apply(workloads);
     SpreadRelaxation.run(rollout);
+    RestartPods.replaceIdle(rollout);
     rollout.decommission().awaitTermination(rollout.access(), pods.watch());
     context
         .tracker()
         .report(
             "apply", "changes applied: " + DeploymentSteps.changes(difference).changes().size());
-    pods.readiness().servingOrRestartable(PodNames.nodes(rollout.plan()), pods.outdated());
+    pods.readiness()
+        .servingOrRestartable(PodNames.nodes(rollout.plan()), RestartPods.notAwaited(rollout));
     if (rollout.plan().quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers()) {
       addControllers(kraft.voters().size(), rollout);
     }

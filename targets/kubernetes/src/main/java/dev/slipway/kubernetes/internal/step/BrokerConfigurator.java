@@ -1,6 +1,9 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -10,7 +13,9 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.FeatureChange;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
@@ -18,12 +23,14 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +42,8 @@ public final class BrokerConfigurator {
   /** The word among the recorded features while they may not be enabled yet. */
   public static final String PENDING = "pending";
 
+  private static final int MOST_NAMES = 10;
+  private static final Duration ELECTION = Duration.ofSeconds(5);
   private static final Duration PROBES = Duration.ofSeconds(5);
 
   private final KubernetesAccess access;
@@ -73,12 +82,12 @@ public final class BrokerConfigurator {
   /**
    * Updates the brokers, and returns when all of them are registered and every topic exists.
    *
-   * @param settings the settings in the files of the brokers that can change while they run
-   * @param started whether every broker has started with these files
-   * @return the names of brokers that refuse a setting and have to restart for it
+   * @param started whether every broker has to have started with the planned files
+   * @param restarted the names of the nodes that earlier calls have returned
+   * @return the names of nodes that have to restart for a setting before another call can continue
    */
-  List<String> ensure(Map<String, String> settings, boolean started) {
-    return withBrokers(admin -> ensureOnce(admin, settings, started));
+  List<String> ensure(Difference difference, boolean started, Set<String> restarted) {
+    return withBrokers(admin -> ensureOnce(admin, difference, started, restarted));
   }
 
   /**
@@ -101,38 +110,64 @@ public final class BrokerConfigurator {
   }
 
   private List<String> ensureOnce(
-      ClusterAdmin admin, Map<String, String> settings, boolean started) {
+      ClusterAdmin admin, Difference difference, boolean started, Set<String> restarted) {
+    // The brokers may not have served earlier, or may use other defaults than their files.
+    difference.topicProtection().apply(admin, notes);
     // Replicas come before settings, which may raise the minimum of replicas in sync.
     AddedReplicas replicas = new AddedReplicas(plan, admin, throttle, tracker);
     replicas.add();
     replicas.removeOutdatedMinimums();
     notes.write(AnnotationKey.FROM_ONE_BROKER, Set.of());
     DynamicBrokerConfigs running = new DynamicBrokerConfigs(plan, admin, tracker);
-    List<String> refusing = running.update(settings);
+    PlannedSettings settings = new PlannedSettings(difference.rendered());
     if (started) {
-      running.deleteLeftOut(settings.keySet(), notes);
+      running.prepareRestarts(settings, notes);
+      Set<String> outdated = new TreeSet<>(running.update(settings.live()));
+      Map<String, List<Delta>> reported = settings.outdated(admin, broker -> true);
+      outdated.addAll(reported.keySet());
+      outdated.removeAll(restarted);
+      reported.forEach(
+          (broker, deltas) ->
+              tracker.warn(
+                  "settings",
+                  broker
+                      + " has started with other values than its file has: "
+                      + ShortList.of(deltas.stream().map(Delta::path).toList(), MOST_NAMES)));
+      if (!outdated.isEmpty()) {
+        return List.copyOf(outdated);
+      }
+      running.deleteLeftOut(settings.dynamicNames(), notes);
     }
     members(admin, plan, tracker);
     if (plan.quorum() instanceof QuorumPlan.Kraft) {
       finishUpgrade(admin);
     }
     new TemporaryReplicas(admin.replicas(), throttle, tracker).takeBack();
-    TopicSettings.deleteLeftOut(plan, admin, notes, tracker.left());
+
     admin.prepareProbes(plan.brokerIds(), PROBES);
-    throttle.keep(
-        admin.replicas(),
-        plan.topics().stream().map(TopicPlan::name).toList(),
-        () -> ensureTopics(admin));
-    return refusing;
+    if (started) {
+      // Topics give up their former values only when every broker has the new defaults.
+      TopicSettings.deleteLeftOut(plan, admin, notes);
+      throttle.keep(
+          admin.replicas(),
+          plan.topics().stream().map(TopicPlan::name).toList(),
+          () -> ensureTopics(admin));
+      reportLeaderless(admin);
+    }
+    return List.of();
   }
 
-  /** Removes the temporary replicas that partitions had while brokers restarted. */
-  void removeTemporaryReplicas() {
-    withBrokers(
-        admin -> {
-          new TemporaryReplicas(admin.replicas(), throttle, tracker).takeBack();
-          return true;
-        });
+  private void reportLeaderless(ClusterAdmin admin) {
+    List<PartitionReplicas> partitions =
+        Deadline.exact(ELECTION)
+            .poll(Duration.ofMillis(500), admin.replicas()::leaderless, List::isEmpty);
+    if (!partitions.isEmpty()) {
+      tracker.warn(
+          "partitions",
+          "all brokers are ready, but partitions have no leader: "
+              + ShortList.of(partitions, MOST_NAMES)
+              + "\n  fix: bring back the brokers or volumes with their last replicas in sync, or call recoverPartitions() of the deployment");
+    }
   }
 
   /**
@@ -165,17 +200,20 @@ public final class BrokerConfigurator {
   }
 
   /**
-   * Enables the features of the new version. They are recorded first, since they can't be disabled
-   * again.
+   * Enables the features of the specified version, and of no later one. They are recorded first,
+   * since they can't be disabled again.
    */
   private void finishUpgrade(ClusterAdmin admin) {
-    if (holdsBeforeFinalizing) {
+    Optional<BrokerProtocol> specified = BrokerProtocol.of(plan.spec().kafka());
+    if (holdsBeforeFinalizing || specified.isEmpty()) {
       return;
     }
     Set<String> next = features(plan.spec());
     FeatureChange change =
         admin.finishUpgrade(
-            tracker.left(), () -> notes.write(AnnotationKey.FEATURES, pending(next)));
+            specified.get(),
+            tracker.left(),
+            () -> notes.write(AnnotationKey.FEATURES, pending(next)));
     if (change.refused().isPresent()) {
       tracker.report(
           "upgrade", "the cluster keeps its feature versions: " + change.refused().get());

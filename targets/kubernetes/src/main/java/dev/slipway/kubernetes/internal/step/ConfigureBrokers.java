@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.QuorumPlan;
+import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
@@ -14,16 +15,18 @@ import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
-import dev.slipway.kubernetes.internal.setting.SettingChanges;
+import dev.slipway.kubernetes.internal.setting.PlannedSettings;
+import dev.slipway.kubernetes.internal.setting.RunningVersions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Updates settings, features, quorum members and topics of running brokers. Brokers that refuse a
- * setting at run time are restarted.
+ * Updates settings, features, quorum members and topics of running brokers. Brokers that report
+ * other settings than their files, or refuse a setting at run time, are restarted.
  */
 final class ConfigureBrokers implements DeploymentStep {
   private static final Duration RESPONSE = Duration.ofSeconds(2);
@@ -59,9 +62,10 @@ final class ConfigureBrokers implements DeploymentStep {
         || !cluster.brokersMatch(
             admin ->
                 hasPlannedMembers(cluster.access())
-                    && new DynamicBrokerConfigs(plan, admin, context.tracker())
-                        .others(cluster.difference().settings().after())
-                        .isEmpty()
+                    && haveSettings(cluster, admin)
+                    && admin.replicas().leaderless().isEmpty()
+                    && (context.target().options().transition().holdsBeforeFinalizing()
+                        || RunningVersions.unfinalized(plan, admin, false).isEmpty())
                     && admin.topicDifferences(plan.topics()).isEmpty()
                     && new AddedReplicas(
                             plan,
@@ -69,6 +73,15 @@ final class ConfigureBrokers implements DeploymentStep {
                             ReplicationThrottle.of(context.target(), plan),
                             context.tracker())
                         .areComplete());
+  }
+
+  private static boolean haveSettings(ClusterInspection cluster, ClusterAdmin admin) {
+    PlannedSettings planned = new PlannedSettings(cluster.difference().rendered());
+    DynamicBrokerConfigs configs =
+        new DynamicBrokerConfigs(cluster.plan(), admin, cluster.context().tracker());
+    return configs.others(planned.live()).isEmpty()
+        && configs.hiding(planned.byRestart()).isEmpty()
+        && planned.outdated(admin, broker -> true).isEmpty();
   }
 
   private static boolean hasPlannedMembers(KubernetesAccess access) {
@@ -85,17 +98,24 @@ final class ConfigureBrokers implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     DeployContext context = rollout.context();
-    ClusterPlan plan = rollout.plan();
-    Map<String, String> settings =
-        SettingChanges.configured(plan, rollout.difference().rendered().filesOfNodes().toList());
     BrokerConfigurator configurator = BrokerConfigurator.of(rollout.access(), context);
-    List<String> refusing = new ArrayList<>();
-    context
-        .requests()
-        .run(() -> refusing.addAll(configurator.ensure(settings, !rollout.restartsBrokersLater())));
-    if (!refusing.isEmpty()) {
-      plan.workloads().forEach(workload -> rollout.pods().restart().run(workload, refusing));
-      context.requests().run(configurator::removeTemporaryReplicas);
-    }
+    Set<String> restarted = new HashSet<>();
+    List<String> outdated = new ArrayList<>();
+    do {
+      outdated.clear();
+      context
+          .requests()
+          .run(
+              () ->
+                  outdated.addAll(
+                      configurator.ensure(
+                          rollout.difference(), !rollout.restartsBrokersLater(), restarted)));
+      if (!outdated.isEmpty()) {
+        rollout
+            .plan()
+            .workloads()
+            .forEach(workload -> rollout.pods().restart().run(workload, outdated));
+      }
+    } while (restarted.addAll(outdated));
   }
 }

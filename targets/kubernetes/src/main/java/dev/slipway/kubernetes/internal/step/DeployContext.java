@@ -1,6 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
@@ -8,6 +13,8 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** The collaborators that all steps of one deployment use. */
 public record DeployContext(
@@ -34,5 +41,38 @@ public record DeployContext(
 
   public KubernetesClient client() {
     return target.client();
+  }
+
+  /**
+   * Sends requests to the brokers of a plan, and repeats them after a time-out.
+   *
+   * @param failure the beginning of the message if the brokers refuse, or don't respond within the
+   *     limit
+   */
+  void withBrokers(ClusterPlan running, String failure, Consumer<ClusterAdmin> work) {
+    requests.run(
+        () -> {
+          try (KubernetesAccess access = new KubernetesAccess(target, running);
+              ClusterAdmin admin = access.admin()) {
+            tracker.whenBrokersRespond(
+                "await",
+                () -> {
+                  work.accept(admin);
+                  return true;
+                });
+          } catch (IllegalStateException e) {
+            throw new NotReadyException(
+                FailureCode.TIMED_OUT,
+                "Cluster '"
+                    + running.name()
+                    + "': "
+                    + failure
+                    + ": "
+                    + e.getMessage()
+                    + "\n  fix: remove this cause, and deploy again",
+                List.of(),
+                e);
+          }
+        });
   }
 }

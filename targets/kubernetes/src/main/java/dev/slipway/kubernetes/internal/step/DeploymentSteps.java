@@ -17,6 +17,7 @@ public final class DeploymentSteps {
   /** The steps that run while the Lease is held. */
   private static final List<DeploymentStep> UNDER_LEASE =
       List.of(
+          new ProtectTopics(),
           new UpdateRunningBrokers(),
           new PrepareMesh(),
           new DrainBrokers(),

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -51,7 +52,14 @@ public final class ListenerUpdater {
    */
   void requireNewAddresses(KubernetesAccess access) {
     try {
-      listeners(access, DynamicListeners::requireNewAddresses);
+      tracker.whenBrokersRespond(
+          "advertise",
+          () -> {
+            listeners(access, DynamicListeners::requireNewAddresses);
+            return true;
+          });
+    } catch (BrokersUnavailableException e) {
+      throw notUpdated(access, e);
     } catch (IllegalStateException e) {
       tracker.report("advertise", "new addresses can't be checked: " + e.getMessage());
     }

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
@@ -13,6 +15,8 @@ import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.restart.RollingRestart;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.setting.PlannedSettings;
+import dev.slipway.kubernetes.internal.setting.RunningVersions;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +39,7 @@ public record PodOperations(
     PodWatch watch = PodWatch.open(context.client(), plan.name(), PodNames.namespaces(plan));
     Optional<NodeRacks> racks = NodeRacks.of(context.target(), plan);
     RejoiningControllers controllers = new RejoiningControllers(rollout.access(), context);
+    FullVolumes full = new FullVolumes(rollout);
     EarlyUpdate early = new EarlyUpdate(rollout, watch::isReady);
     PodReadinessAwaiter readiness =
         new PodReadinessAwaiter(
@@ -51,6 +56,7 @@ public record PodOperations(
             pods -> {
               racks.ifPresent(file -> file.updateFor(pods));
               controllers.poll(pods);
+              full.poll(pods);
               early.waitingFor(
                   PodNames.nodes(plan).stream().filter(node -> !watch.isReady(node)).toList());
             });
@@ -71,6 +77,8 @@ public record PodOperations(
             context.tracker(),
             new PreRestartActions(
                 rollout.access(),
+                new PlannedSettings(rollout.difference().rendered()),
+                broker -> requireVersion(broker, rollout),
                 ControllerRemoval.of(rollout.difference()),
                 ReplicationThrottle.of(context.target(), plan),
                 context.listeners(),
@@ -78,6 +86,21 @@ public record PodOperations(
                 context.tracker(),
                 rollout::requireLease,
                 early::waitingFor)));
+  }
+
+  private static void requireVersion(BrokerPlan next, Rollout rollout) {
+    ClusterPlan plan = rollout.plan();
+    if (!plan.usesKraft(NodeRole.BROKER)
+        && plan.spec().kafka().image().isPresent()
+        && rollout.difference().changesImage()
+        && !plan.spec().kafka().settings().containsKey(BrokerProtocol.SETTING)) {
+      rollout
+          .context()
+          .withBrokers(
+              plan,
+              "the protocol of the brokers is unknown",
+              admin -> RunningVersions.requireSpecifiedProtocol(plan, next.id(), admin));
+    }
   }
 
   /** Returns the names of the pods that have to restart. */

@@ -21,6 +21,8 @@ import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.restart.PreRestartHook;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +43,14 @@ import java.util.function.Consumer;
  *       refuses to start that one.
  * </ul>
  *
+ * @param versionCheck runs before the restart of a broker, and throws if the new image is wrong
  * @param leaseCheck runs before each restart, and throws if the Lease was lost
  * @param onDelay runs repeatedly while a node may not restart
  */
 public record PreRestartActions(
     KubernetesAccess access,
+    PlannedSettings settings,
+    Consumer<BrokerPlan> versionCheck,
     ControllerRemoval controllers,
     ReplicationThrottle throttle,
     ListenerUpdater listeners,
@@ -87,8 +92,9 @@ public record PreRestartActions(
 
   @Override
   public void around(NodePlan node, Runnable restart) {
-    beforeRestart(node);
     if (node instanceof BrokerPlan broker) {
+      versionCheck.accept(broker);
+      beforeRestart(node);
       new AddressVerifier(access, tracker).keepReachable(broker, restart);
     } else {
       restart.run();
@@ -138,7 +144,14 @@ public record PreRestartActions(
           .until(
               Duration.ofMillis(200),
               () -> admin.whyNotComplete(access.plan().brokers().size()).isEmpty());
-      new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
+      tracker.whenBrokersRespond(
+          "restart",
+          () -> {
+            new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
+            new DynamicBrokerConfigs(access.plan(), admin, tracker)
+                .prepareRestarts(settings, throttle.annotations());
+            return true;
+          });
       if (singleReplicas) {
         new TemporaryReplicas(admin.replicas(), throttle, tracker).give(access.plan().brokerIds());
       }
@@ -147,8 +160,7 @@ public record PreRestartActions(
           FailureCode.TIMED_OUT,
           "Cluster '"
               + access.plan().name()
-              + "': partitions that need more replicas before a broker restarts can't be"
-              + " replicated: "
+              + "': replicas and dynamic settings can't be prepared for the restart of a broker: "
               + e.getMessage()
               + "\n  fix: deploy again to continue",
           List.of(),

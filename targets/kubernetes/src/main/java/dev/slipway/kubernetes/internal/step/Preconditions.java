@@ -2,10 +2,14 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.internal.finding.Findings;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
@@ -19,19 +23,24 @@ import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.preflight.ForeignWorkloads;
+import dev.slipway.kubernetes.internal.preflight.MissingStateCheck;
 import dev.slipway.kubernetes.internal.preflight.OldListenerCheck;
 import dev.slipway.kubernetes.internal.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.preflight.RetainedVolumeCheck;
 import dev.slipway.kubernetes.internal.preflight.SuspendedStatefulSets;
 import dev.slipway.kubernetes.internal.preflight.UnsupportedChanges;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.setting.RunningVersions;
+import dev.slipway.kubernetes.internal.setting.TopicProtection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.HashSet;
@@ -110,6 +119,7 @@ public final class Preconditions {
       foreign.requireNoTakeover(
           DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers()));
       foreign.requireNoRelease();
+      MissingStateCheck.run(difference);
     }
   }
 
@@ -121,6 +131,7 @@ public final class Preconditions {
     DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers())
         .ifPresent(deployed -> SuspendedStatefulSets.check(difference, deployed));
     UnsupportedChanges.check(difference, planner.spec());
+    requireSafeForData(difference);
     if (!target.options().transition().keepOld().isZero()) {
       DeployedPlan.of(
               planner.spec().name(),
@@ -225,6 +236,43 @@ public final class Preconditions {
    */
   public void requireAccepted(Difference difference) {
     applier.rehearseInCreatedNamespaces(withoutExpansion(difference));
+  }
+
+  /**
+   * Refuses an image that can't read the metadata, and defaults from which topics can't be
+   * protected.
+   */
+  private void requireSafeForData(Difference difference) {
+    ClusterPlan plan = difference.rendered().plan();
+    TopicProtection protection = difference.topicProtection();
+    if (target.options().transition().takesOver()
+        || !(protection.isNeeded() || difference.changesImage())) {
+      return;
+    }
+    Optional<ClusterPlan> deployed =
+        DeployedPlan.of(
+            plan.name(),
+            difference.observed(),
+            target.providers(),
+            new FactsReader(target)::readDeployed);
+    ClusterPlan running = deployed.orElse(plan);
+    if (!Difference.serves(running, difference::isReady)) {
+      if (deployed.isPresent()
+          && difference.observed().all(PersistentVolumeClaim.class).findAny().isPresent()) {
+        protection.requireSafeStart(running.spec(), new DeploymentAnnotations(target, plan));
+      }
+    } else if (difference.changesImage()) {
+      requests.run(
+          () -> {
+            try (KubernetesAccess access = new KubernetesAccess(target, running);
+                ClusterAdmin admin = access.admin()) {
+              RunningVersions.requireReadable(running, plan, admin);
+            } catch (IllegalStateException | MissingProviderException e) {
+              // The image may be the repair. A wrong one stops only the first node.
+              tracker.report("plan", "the version of the brokers is unknown: " + e.getMessage());
+            }
+          });
+    }
   }
 
   private void requireOwn(Difference difference) {

@@ -8,6 +8,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -62,7 +63,8 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
           .filter(
               object ->
                   namespace.equals(object.getMetadata().getNamespace())
-                      && !Ownership.isAlias(object))
+                      && !Ownership.isAlias(object)
+                      && !Ownership.isCopy(object))
           .forEach(object -> client.resource(object).delete());
     }
     context
@@ -96,7 +98,13 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
             .poll(
                 INTERVAL,
                 () -> {
-                  List<T> there = objects.list().getItems();
+                  List<T> there =
+                      objects.list().getItems().stream()
+                          .filter(
+                              object ->
+                                  !(object instanceof PersistentVolumeClaim claim)
+                                      || ClusterClaims.isOfNodes(stored, claim))
+                          .toList();
                   // Kafka needs none of the data of these nodes, and has no controller during a
                   // rollback.
                   there.forEach(

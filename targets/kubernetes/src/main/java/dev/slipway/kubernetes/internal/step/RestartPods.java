@@ -3,7 +3,9 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
@@ -16,14 +18,18 @@ import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.image.DataValidation;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.setting.PlannedSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Restarts {@linkplain OutdatedPods outdated pods} one at a time, ZooKeeper servers and controllers
@@ -92,6 +98,7 @@ final class RestartPods implements DeploymentStep {
         || cluster.annotation(AnnotationKey.SERVERS).size() > 1
         || !DataValidation.of(cluster.plan()).stream()
             .allMatch(nodes -> FirstStarts.areOver(nodes, cluster.difference().observed()))
+        || !BrokersWithData.areRecorded(cluster.difference())
         || !PodNames.nodes(cluster.plan()).stream().allMatch(cluster.difference()::isReady);
   }
 
@@ -110,6 +117,11 @@ final class RestartPods implements DeploymentStep {
             .write(AnnotationKey.WITHOUT_CONTROLLERS, Set.of());
       } else {
         boolean later = rollout.restartsBrokersLater();
+        if (workload.role() == NodeRole.BROKER && !outdated.isEmpty()) {
+          // A broker that doesn't start with the new template stops the restart of the others.
+          pods.readiness().servingOrRestartable(PodNames.nodes(rollout.plan()), outdated);
+          outdated = withOtherSettings(pods.outdated(NodeRole.BROKER), rollout);
+        }
         pods.restart()
             .run(
                 workload,
@@ -123,11 +135,75 @@ final class RestartPods implements DeploymentStep {
     }
 
     pods.readiness().serving();
+    BrokersWithData.write(
+        rollout.context().client(),
+        rollout.plan(),
+        PodNames.nodes(rollout.plan(), NodeRole.BROKER));
     pods.readiness()
         .gone(
             ControllerRemoval.of(rollout.difference()).pods().stream()
                 .filter(pod -> !rollout.decommission().isDead(pod))
                 .toList());
+  }
+
+  /** Replaces the outdated pods that don't serve, unless the change has an order of its own. */
+  static void replaceIdle(Rollout rollout) {
+    if (!hasOwnOrder(rollout)) {
+      rollout.pods().restart().replaceIdle(rollout.pods().outdated());
+    }
+  }
+
+  private static boolean hasOwnOrder(Rollout rollout) {
+    return rollout.context().target().options().transition().takesOver()
+        || losesMetadata(rollout)
+        || haveLostControllers(rollout);
+  }
+
+  /**
+   * Returns the pods that needn't be ready before the first restart. Brokers may be waiting for the
+   * repair of their quorum.
+   */
+  static List<String> notAwaited(Rollout rollout) {
+    ClusterPlan plan = rollout.plan();
+    List<String> pods = new ArrayList<>(rollout.pods().outdated());
+    List<String> brokers = PodNames.nodes(plan, NodeRole.BROKER);
+    if (!brokers.containsAll(pods)
+        && rollout.desired().isLast()
+        && plan.spec().migration().isEmpty()
+        && !hasOwnOrder(rollout)
+        && !(plan.quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers())) {
+      // New brokers have the new template, and show whether it works.
+      brokers.stream().filter(rollout.difference().pods()::containsKey).forEach(pods::add);
+    }
+    return pods;
+  }
+
+  /**
+   * Adds the brokers that report other settings, since the restart of the rest may have to wait for
+   * theirs.
+   */
+  private static List<String> withOtherSettings(List<String> outdated, Rollout rollout) {
+    List<String> all = new ArrayList<>(outdated);
+    Predicate<String> isCompared =
+        broker ->
+            !outdated.contains(broker)
+                && Optional.ofNullable(rollout.pods().watch().pods().get(broker))
+                    .filter(pod -> PodHealth.restarts(pod) > 0)
+                    .isPresent();
+    if (outdated.stream().allMatch(rollout.pods().readiness()::serves)
+        && PodNames.nodes(rollout.plan(), NodeRole.BROKER).stream().anyMatch(isCompared)) {
+      rollout
+          .context()
+          .withBrokers(
+              rollout.plan(),
+              "the settings of the brokers are unknown",
+              admin ->
+                  all.addAll(
+                      new PlannedSettings(rollout.difference().rendered())
+                          .outdated(admin, isCompared)
+                          .keySet()));
+    }
+    return all;
   }
 
   private static void restartServers(WorkloadPlan servers, List<String> outdated, Rollout rollout) {

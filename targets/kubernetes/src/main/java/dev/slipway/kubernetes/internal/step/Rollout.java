@@ -50,10 +50,11 @@ public final class Rollout implements AutoCloseable {
     this.lease = lease;
     this.deployed =
         DeployedPlan.of(
-            plan().name(),
-            difference.observed(),
-            context.target().providers(),
-            new FactsReader(context.target())::readDeployed);
+                plan().name(),
+                difference.observed(),
+                context.target().providers(),
+                new FactsReader(context.target())::readDeployed)
+            .or(() -> Optional.of(plan()).filter(planned -> difference.lacksState()));
     this.decommission = BrokerDecommission.of(difference, context);
     this.mesh = new MeshTransition(context);
   }
@@ -114,13 +115,7 @@ public final class Rollout implements AutoCloseable {
     // A rollback of a takeover would keep what is changed in the brokers of the other tool.
     return deployed
         .filter(running -> !context.target().options().transition().takesOver())
-        .filter(
-            running ->
-                running.workloads().stream()
-                    .allMatch(
-                        nodes ->
-                            nodes.nodes().stream().filter(node -> isReady.test(node.name())).count()
-                                >= nodes.fewest()));
+        .filter(running -> Difference.serves(running, isReady));
   }
 
   /** Begins a step, if the Lease is still held. */

@@ -43,10 +43,9 @@ final class UpdateRunningBrokers implements DeploymentStep {
     ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), deployed);
     try (KubernetesAccess access = new KubernetesAccess(context.target(), deployed);
         ClusterAdmin admin = access.admin()) {
-      EarlyChanges changes =
-          new EarlyChanges(deployed, admin, throttle.annotations(), context.tracker());
-      changes.applySettings(rollout.difference().settings().after());
-      changes.applyTopics(rollout.plan());
+      rollout.difference().topicProtection().apply(admin, throttle.annotations());
+      new EarlyChanges(deployed, admin, throttle.annotations(), context.tracker())
+          .apply(rollout.difference().settings().after(), rollout.plan());
       // The throttle of an interrupted deployment also slows down a broker that catches up.
       if (throttle.perSecond().isEmpty()
           && admin.whyNotComplete(deployed.brokers().size()).isEmpty()) {

@@ -127,7 +127,9 @@ record TakeoverRollback(
               state.cluster(),
               List.of(namespaces.zookeeper(), namespaces.kafka()));
     }
-    own.light().forEach(object -> target.client().resource(object).delete());
+    own.light()
+        .filter(object -> !Ownership.isCopy(object))
+        .forEach(object -> target.client().resource(object).delete());
     Stream.concat(own.all(Pod.class), own.all(PersistentVolumeClaim.class))
         .forEach(
             object ->

@@ -6,6 +6,8 @@ import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
@@ -99,6 +101,24 @@ class DeletionPlanTest {
         .isEmpty();
     assertThat(changeTexts(deletionPlan(true, List.of(namespace("kafka")), List.of(claim, map))))
         .containsExactly("remove Namespace kafka: it was created for the cluster");
+  }
+
+  @Test
+  void shortensGracePeriodOnlyOfBrokersWithoutQuorum() {
+    WorkloadPlan brokers = PLAN.workload(NodeRole.BROKER).orElseThrow();
+    HasMetadata ready =
+        new PodBuilder()
+            .withMetadata(metadata("zk", "orders-zookeeper-0"))
+            .withNewStatus()
+            .addNewCondition()
+            .withType("Ready")
+            .withStatus("True")
+            .endCondition()
+            .endStatus()
+            .build();
+
+    assertThat(deletionPlan(false, List.of(), List.of(ready)).gracePeriod(brokers)).isEmpty();
+    assertThat(deletionPlan(false, List.of(), List.of()).gracePeriod(brokers)).hasValue(1);
   }
 
   private static DeletionPlan deletionPlan(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -24,6 +25,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -241,6 +243,59 @@ class DeletionTest {
     ApiServerExtension.finishDeletion(statefulSet("lost-zookeeper"));
     second.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     assertThat(ownerObject("lost").get()).isNull();
+  }
+
+  @Test
+  void keepsStatefulSetOfOthersWithSameName() {
+    ClusterPlan plan = deploy("same");
+    statefulSet("same-zookeeper").delete();
+    statefulSet("same-broker")
+        .edit(
+            set ->
+                set.edit().editMetadata().withLabels(Map.of("app", "other")).endMetadata().build());
+    API.client()
+        .resource(
+            new PodBuilder()
+                .withNewMetadata()
+                .withNamespace("same")
+                .withName("same-broker-0")
+                .withLabels(Ownership.selector("same"))
+                .endMetadata()
+                .withNewSpec()
+                .addNewContainer()
+                .withName("app")
+                .withImage("app")
+                .endContainer()
+                .endSpec()
+                .build())
+        .create();
+
+    deletion(plan, false).run();
+
+    assertThat(statefulSet("same-broker").require().isMarkedForDeletion()).isFalse();
+  }
+
+  @Test
+  void refusesZooKeeperOfBrokersInOtherNamespace() {
+    ClusterSpec first =
+        ClusterSpec.builder()
+            .name("shared")
+            .zookeeper(zookeeper -> zookeeper.servers(3))
+            .kafka(kafka -> kafka.brokers(3))
+            .namespaces(NamespacesSpec.of("shared", "first"))
+            .build();
+    new DeploymentPlanner(first, context(LIMIT))
+        .next()
+        .rendered()
+        .objects()
+        .forEach(object -> API.client().resource(object).serverSideApply());
+    ClusterSpec second =
+        first.toBuilder().namespaces(NamespacesSpec.of("shared", "second")).build();
+
+    assertThatThrownBy(() -> ClusterDeployer.deploy(second, context(LIMIT)))
+        .hasMessageContainingAll(
+            "shared/shared-zookeeper may serve brokers in another namespace",
+            "nothing was changed");
   }
 
   @Test

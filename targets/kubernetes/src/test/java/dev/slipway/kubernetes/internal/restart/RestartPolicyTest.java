@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,9 @@ class RestartPolicyTest {
   }
 
   @Test
-  void waitsForCompleteZooKeeperQuorumWithLeader() {
-    Map<String, String> unavailable = Map.of("zk-3", "its pod is not ready");
+  void waitsForZooKeeperMajorityWithLeader() {
+    Map<String, String> unavailable =
+        new TreeMap<>(Map.of("zk-2", "it does not respond", "zk-3", "its pod is not ready"));
     try (RestartPolicy policy =
         zooKeeperPolicy(
             3,
@@ -67,7 +69,7 @@ class RestartPolicyTest {
     }
     assertThat(messages)
         .containsExactly(
-            "not every ZooKeeper server serves in a quorum: {zk-3=its pod is not ready}",
+            "not every ZooKeeper server serves in a quorum: {zk-2=it does not respond, zk-3=its pod is not ready}",
             "no ZooKeeper server leads");
   }
 

@@ -8,6 +8,7 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
+import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.restart.FailingClusterAdmin;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -35,13 +36,14 @@ class DynamicBrokerConfigsTest {
           KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
 
   @Test
-  void keepsAcceptedSettingsAndRemovesRefusedOnes() {
+  void keepsDynamicValueOfRefusedSettingUntilRestarts() {
     FakeBrokers brokers = new FakeBrokers(8, 8, 8);
 
     assertThat(dynamicConfigs(brokers).update(Map.of(THREADS, "32", RETENTION, "3600000")))
         .containsExactly("c-controller-0", "c-broker-0", "c-broker-1", "c-broker-2");
 
-    assertThat(brokers.dynamicSettings).containsExactly(Map.entry(RETENTION, "3600000"));
+    assertThat(brokers.dynamicSettings)
+        .containsExactly(Map.entry(RETENTION, "3600000"), Map.entry(THREADS, "16"));
   }
 
   /**
@@ -103,7 +105,7 @@ class DynamicBrokerConfigsTest {
           .getOrDefault(THREADS, Optional.empty())
           .filter(to -> !accepts(0, to))
           .isPresent()) {
-        throw new IllegalStateException(
+        throw new RequestRefusedException(
             "settings of the brokers can't be changed: too many threads");
       }
       settings.forEach(

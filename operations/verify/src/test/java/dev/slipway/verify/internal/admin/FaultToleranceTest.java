@@ -1,9 +1,10 @@
-package dev.slipway.verify;
+package dev.slipway.verify.internal.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
@@ -21,7 +22,7 @@ class FaultToleranceTest {
   @Test
   void reportsTopicsThatNeedAllReplicas() {
     assertThat(
-            FaultTolerance.note(
+            note(
                 List.of(topic("orders", 2), topic("single", 1), topic("fine", 3)),
                 Map.of("orders", 2, "single", 2, "fine", 2)))
         .hasValue(
@@ -32,7 +33,7 @@ class FaultToleranceTest {
 
   @Test
   void reportsNothingForFaultTolerantTopics() {
-    assertThat(FaultTolerance.note(List.of(topic("orders", 2)), Map.of("orders", 1))).isEmpty();
+    assertThat(note(List.of(topic("orders", 2)), Map.of("orders", 1))).isEmpty();
   }
 
   @Test
@@ -40,9 +41,14 @@ class FaultToleranceTest {
     List<TopicDescription> many =
         IntStream.range(0, 7).mapToObj(number -> topic("t" + number, 1)).toList();
 
-    assertThat(FaultTolerance.note(many, Map.of()).orElseThrow())
+    assertThat(note(many, Map.of()).orElseThrow())
         .contains("7 topics refuse")
         .contains("t4 (1 replica), ...;")
         .doesNotContain("t5");
+  }
+
+  private static Optional<String> note(
+      List<TopicDescription> topics, Map<String, Integer> minimums) {
+    return FaultTolerance.note(FaultTolerance.interrupted(topics, minimums, broker -> true));
   }
 }

@@ -1,4 +1,4 @@
-package dev.slipway.verify;
+package dev.slipway.verify.internal.admin;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
@@ -12,18 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.apache.kafka.clients.admin.TopicDescription;
 
 /**
  * Finds topics that become unavailable if a single broker fails. That is only a note and no
  * failure, since their replicas are in sync and the configuration can be intended.
  */
-final class FaultTolerance {
+public final class FaultTolerance {
   private static final int NAMED = 5;
 
   private final KafkaRequests kafka;
 
-  FaultTolerance(KafkaRequests kafka) {
+  public FaultTolerance(KafkaRequests kafka) {
     this.kafka = kafka;
   }
 
@@ -31,22 +32,30 @@ final class FaultTolerance {
    * Returns a note with the topics that refuse records with {@code acks=all} while one broker is
    * down. The result is empty if there are none or the brokers do not respond.
    */
-  Optional<String> note() {
+  public Optional<String> note() {
     try {
-      TopicReader reader = new TopicReader(kafka);
-      Set<String> names = reader.names();
-      names.remove(ClusterPlan.PROBE_TOPIC);
-      return note(reader.existing(names), reader.minimums(names));
+      return note(interrupted(broker -> true));
     } catch (RequestRefusedException | BrokersUnavailableException reportedByTheProbes) {
       return Optional.empty();
     }
   }
 
-  static Optional<String> note(Collection<TopicDescription> topics, Map<String, Integer> minimums) {
+  /** Returns the topics that need one of these brokers, each with the reason. */
+  Map<String, String> interrupted(IntPredicate brokers) {
+    TopicReader reader = new TopicReader(kafka);
+    Set<String> names = reader.names();
+    names.remove(ClusterPlan.PROBE_TOPIC);
+    return interrupted(reader.existing(names), reader.minimums(names), brokers);
+  }
+
+  static Map<String, String> interrupted(
+      Collection<TopicDescription> topics, Map<String, Integer> minimums, IntPredicate brokers) {
     Map<String, String> refusing = new TreeMap<>();
     for (TopicDescription topic : topics) {
       int minimum = minimums.getOrDefault(topic.name(), 1);
       topic.partitions().stream()
+          .filter(
+              partition -> partition.replicas().stream().anyMatch(node -> brokers.test(node.id())))
           .mapToInt(partition -> partition.replicas().size())
           // With a single replica, that replica is required whatever the minimum is
           // (Partition.effectiveMinIsr).
@@ -54,6 +63,10 @@ final class FaultTolerance {
           .min()
           .ifPresent(replicas -> refusing.put(topic.name(), described(replicas, minimum)));
     }
+    return refusing;
+  }
+
+  static Optional<String> note(Map<String, String> refusing) {
     List<String> named = new ArrayList<>();
     refusing.forEach((topic, why) -> named.add(topic + " (" + why + ")"));
     return named.isEmpty()

@@ -1,0 +1,197 @@
+package dev.slipway.verify;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.change.TopicDefaults;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Stopwatch;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.Access.Door;
+import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.probe.BrokersUnavailableException;
+import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
+import dev.slipway.core.probe.ProbeResult;
+import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.existing.KafkaReleases;
+import dev.slipway.verify.internal.request.KafkaErrors;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that all brokers report the same values for the specified settings and for the defaults of
+ * topics. Other differences from the plan are notes, since patches and Kafka's tools cause them on
+ * purpose.
+ */
+record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Queue<String> notes) {
+  static final String NAME = "broker settings";
+  private static final Duration RESPONSE = Duration.ofSeconds(10);
+  private static final int MOST_NAMES = 5;
+
+  /** Returns the result; none if brokers don't respond, which other probes report. */
+  List<ProbeResult> run(Deadline deadline) {
+    Stopwatch begin = Stopwatch.start();
+    Map<Integer, Map<String, SettingInForce>> reported;
+    try {
+      reported = deadline.check(() -> read(deadline), now -> unequal(now).isEmpty());
+    } catch (RequestRefusedException | BrokersUnavailableException e) {
+      notes.add("the settings of brokers are not compared: " + KafkaErrors.seen(e));
+      return List.of();
+    }
+    noteVersions(reported, deadline);
+    List<String> unequal = unequal(reported);
+    if (!unequal.isEmpty()) {
+      return List.of(
+          ProbeResult.failed(
+              NAME,
+              "kafka",
+              begin.elapsed(),
+              ShortList.of(unequal, MOST_NAMES),
+              "the specified value on every broker",
+              "brokers have started with different files: deploy the specification again"));
+    }
+    noteUnplanned(reported);
+    return List.of(ProbeResult.passed(NAME, "kafka", begin.elapsed(), "the same on all brokers"));
+  }
+
+  private Set<String> names() {
+    Set<String> names = new TopicDefaults(plan.spec().kafka().version()).names();
+    plan.spec()
+        .kafka()
+        .settings()
+        .forEach(
+            (name, value) -> {
+              if (SettingValues.isLiteral(value) && !Secrets.isSecret(name)) {
+                names.add(name);
+              } else {
+                names.remove(name);
+              }
+            });
+    return names;
+  }
+
+  private Map<Integer, Map<String, SettingInForce>> read(Deadline deadline) {
+    Set<String> names = names();
+    names.add(BrokerProtocol.SETTING);
+    KafkaRequests limited = kafka.within(deadline);
+    return new KafkaAdmin(limited)
+        .settings(
+            names,
+            TopicReader.ids(limited.brokers()).stream()
+                .filter(BrokerAddresses.of(plan, door).ids()::contains)
+                .toList());
+  }
+
+  /** Returns the settings that differ, except where a value was set for a single broker. */
+  private List<String> unequal(Map<Integer, Map<String, SettingInForce>> reported) {
+    List<String> unequal = new ArrayList<>();
+    for (String name : names()) {
+      Map<String, List<Integer>> brokers = new TreeMap<>();
+      reported.forEach(
+          (id, settings) -> {
+            if (!isSetForOne(name, settings)) {
+              brokers
+                  .computeIfAbsent(
+                      Optional.ofNullable(settings.get(name))
+                          .map(SettingInForce::value)
+                          .orElse("not set"),
+                      first -> new ArrayList<>())
+                  .add(id);
+            }
+          });
+      if (brokers.size() > 1) {
+        unequal.add(
+            name
+                + " is "
+                + brokers.entrySet().stream()
+                    .map(value -> value.getKey() + " on brokers " + value.getValue())
+                    .collect(Collectors.joining(" and ")));
+      }
+    }
+    return unequal;
+  }
+
+  /** Checks for a value of one broker. One in milliseconds also hides the other units. */
+  private static boolean isSetForOne(String name, Map<String, SettingInForce> settings) {
+    return Optional.ofNullable(settings.get(name.replaceFirst("\\.(hours|minutes)$", ".ms")))
+        .filter(SettingInForce::changed)
+        .isPresent();
+  }
+
+  private void noteUnplanned(Map<Integer, Map<String, SettingInForce>> reported) {
+    Set<String> others = new TreeSet<>();
+    for (String name : names()) {
+      Optional<String> planned = plan.brokers().get(0).config().value(name);
+      reported.values().stream()
+          .flatMap(settings -> Stream.ofNullable(settings.get(name)))
+          .filter(
+              used ->
+                  planned
+                      .map(value -> !SettingValues.areSame(value, used.value()))
+                      .orElse(used.inFile().isPresent()))
+          .forEach(used -> others.add(name + "=" + used.value()));
+    }
+    if (!others.isEmpty()) {
+      notes.add(
+          "brokers use values that the specification doesn't have: "
+              + ShortList.of(List.copyOf(others), MOST_NAMES));
+    }
+  }
+
+  private void noteVersions(Map<Integer, Map<String, SettingInForce>> reported, Deadline deadline) {
+    String specified = plan.spec().kafka().version();
+    Map<BrokerProtocol, List<Integer>> brokers = new TreeMap<>();
+    reported.forEach(
+        (id, settings) ->
+            version(id, settings, deadline)
+                .ifPresent(
+                    version ->
+                        brokers.computeIfAbsent(version, first -> new ArrayList<>()).add(id)));
+    BrokerProtocol.of(specified).ifPresent(brokers::remove);
+    brokers.forEach(
+        (version, ids) ->
+            notes.add(
+                "brokers "
+                    + ids
+                    + " run Kafka "
+                    + version
+                    + ", but the specification has "
+                    + specified));
+  }
+
+  /** Returns the version of a broker. With ZooKeeper, only its default protocol shows it. */
+  private Optional<BrokerProtocol> version(
+      int id, Map<String, SettingInForce> settings, Deadline deadline) {
+    if (!plan.usesKraft(NodeRole.BROKER)) {
+      return Optional.ofNullable(settings.get(BrokerProtocol.SETTING))
+          .filter(protocol -> protocol.inFile().isEmpty())
+          .flatMap(protocol -> BrokerProtocol.of(protocol.value()));
+    }
+    try {
+      return deadline.passed()
+          ? Optional.empty()
+          : KafkaReleases.known(
+              BrokerQuestion.metadataLevel(
+                  BrokerAddresses.of(plan, door).address(id),
+                  door.security(),
+                  deadline.attemptLimit(RESPONSE)));
+    } catch (IOException reportedByOtherProbes) {
+      return Optional.empty();
+    }
+  }
+}

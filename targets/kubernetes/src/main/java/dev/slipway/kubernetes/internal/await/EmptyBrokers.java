@@ -1,0 +1,118 @@
+package dev.slipway.kubernetes.internal.await;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.plan.BrokerPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.MissingProviderException;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.advice.Diagnosis.Loss;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.image.NodeAgent;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The brokers that wait with a new volume, since they may be the last replica in sync of a
+ * partition.
+ *
+ * @param waiting these brokers
+ * @param isReady checks the pod of a broker by its name
+ */
+public record EmptyBrokers(
+    KubernetesAccess access, List<BrokerPlan> waiting, Predicate<String> isReady) {
+  private static final int MOST_NAMES = 30;
+
+  /** Returns the loss, unless the start of another broker may still end the wait. */
+  Optional<Loss> blocking() {
+    return othersCanServe() && !others().allMatch(isReady) ? Optional.empty() : loss();
+  }
+
+  /** Returns the partitions for which the brokers wait, and the way out. */
+  Optional<Loss> loss() {
+    if (waiting.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> names = waiting.stream().map(BrokerPlan::name).toList();
+    String release =
+        names.stream()
+            .map(
+                pod ->
+                    "kubectl exec -n %s %s -- rm %s"
+                        .formatted(
+                            PodNames.namespace(access.plan(), NodeRole.BROKER),
+                            pod,
+                            NodeAgent.MARKER))
+            .collect(Collectors.joining("; "));
+    if (!othersCanServe()) {
+      return Optional.of(
+          new Loss(
+              names,
+              "they wait with new volumes, and too few other brokers are left to check their partitions",
+              "restore the volumes; or copy the remaining ones, whose replicas may discard records, then start the brokers: "
+                  + release
+                  + "; then deploy again"));
+    }
+    List<PartitionReplicas> partitions = partitions();
+    if (partitions.isEmpty()) {
+      return Optional.empty();
+    }
+    String named =
+        ShortList.of(
+            partitions.stream()
+                .sorted(
+                    Comparator.comparing(
+                        partition -> partition.isOfKafka() || partition.isOfProbes()))
+                .map(PartitionReplicas::name)
+                .toList(),
+            MOST_NAMES);
+    return Optional.of(
+        partitions.stream().allMatch(partition -> ids().containsAll(partition.brokers()))
+            ? new Loss(
+                names,
+                "they had all replicas of " + named,
+                "restore the volumes, or start the brokers without these records: " + release)
+            : new Loss(
+                names,
+                "they wait with new volumes, since other replicas would discard their records of partitions that have no leader: "
+                    + named,
+                "restore the volumes, or call recoverPartitions() of the attached deployment, which elects the longest other replicas; then deploy again"));
+  }
+
+  public List<Integer> ids() {
+    return waiting.stream().map(BrokerPlan::id).toList();
+  }
+
+  private Stream<String> others() {
+    return access.plan().brokers().stream()
+        .filter(broker -> !ids().contains(broker.id()))
+        .map(BrokerPlan::name);
+  }
+
+  private boolean othersCanServe() {
+    return others().count() >= access.plan().workload(NodeRole.BROKER).orElseThrow().fewest();
+  }
+
+  private List<PartitionReplicas> partitions() {
+    if (others().noneMatch(isReady)) {
+      return List.of();
+    }
+    try (ClusterAdmin admin = access.admin()) {
+      return admin.replicas().leaderless().stream()
+          .filter(
+              partition ->
+                  partition.brokers().size() > 1
+                      && !Collections.disjoint(partition.brokers(), ids()))
+          .toList();
+    } catch (IllegalStateException | MissingProviderException unknown) {
+      // The logs of the waiting brokers are reported anyway.
+      return List.of();
+    }
+  }
+}

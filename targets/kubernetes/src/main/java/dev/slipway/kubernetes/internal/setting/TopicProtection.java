@@ -1,0 +1,173 @@
+package dev.slipway.kubernetes.internal.setting;
+
+import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.change.TopicDefaults;
+import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.finding.Findings;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.TopicSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Gives topics their own values before the defaults of the brokers change. A topic that still
+ * inherited its retention would lose records that both specifications keep.
+ */
+public final class TopicProtection {
+  static final String POLICY = "cleanup.policy";
+  static final Set<String> RETENTIONS = Set.of("retention.ms", "retention.bytes");
+
+  private final ClusterPlan plan;
+  private final TopicDefaults defaults;
+  private final Map<String, String> before;
+  private final Map<String, String> after;
+
+  public TopicProtection(RenderedPlan rendered, ExistingObjects observed) {
+    this.plan = rendered.plan();
+    this.defaults = new TopicDefaults(plan.spec().kafka().version());
+    this.before = SettingChanges.file(plan, observed.light().toList());
+    this.after = SettingChanges.planned(plan, rendered.filesOfNodes().toList());
+  }
+
+  /** Checks whether the files change a default on which the planned settings of a topic depend. */
+  public boolean isNeeded() {
+    return plan.topics().stream()
+        .flatMap(topic -> names(topic).stream())
+        .distinct()
+        .anyMatch(name -> changes(name) || changes(POLICY));
+  }
+
+  /**
+   * Returns the planned settings of a topic. Its retention matters until it has its planned policy.
+   */
+  private static Set<String> names(TopicPlan topic) {
+    Set<String> names = new HashSet<>(topic.settings().keySet());
+    if (names.contains(POLICY)) {
+      names.addAll(RETENTIONS);
+    }
+    return names;
+  }
+
+  private boolean changes(String name) {
+    return !defaults.inherited(name, before).equals(defaults.inherited(name, after));
+  }
+
+  /**
+   * Writes the values. They are recorded first, so that a later deployment that lacks them deletes
+   * them.
+   *
+   * @throws IllegalStateException if the brokers refuse or don't respond
+   */
+  public void apply(ClusterAdmin admin, DeploymentAnnotations notes) {
+    Map<String, TopicState> existing =
+        admin.topics(
+            plan.topics().stream()
+                .filter(topic -> !topic.settings().isEmpty())
+                .collect(Collectors.toMap(TopicPlan::name, TopicProtection::names)));
+    Map<String, Map<String, Optional<String>>> changes = new TreeMap<>();
+    Set<String> recorded = new TreeSet<>();
+    for (TopicPlan topic : plan.topics()) {
+      Map<String, Optional<String>> values =
+          Optional.ofNullable(existing.get(topic.name()))
+              .map(state -> values(topic, state))
+              .orElse(Map.of());
+      if (!values.isEmpty()) {
+        changes.put(topic.name(), values);
+        values.keySet().forEach(name -> recorded.add(topic.name() + "/" + name));
+      }
+    }
+    notes.add(AnnotationKey.TOPIC_SETTINGS, recorded);
+    admin.configureTopics(changes);
+  }
+
+  /**
+   * Returns a longer retention, and the present values that would change with a default. Other
+   * planned values follow at the end, since they may depend on new defaults or replicas.
+   */
+  private Map<String, Optional<String>> values(TopicPlan topic, TopicState state) {
+    boolean getsPolicy =
+        !SettingValues.areSame(
+            topic.settings().getOrDefault(POLICY, ""), state.settings().getOrDefault(POLICY, ""));
+    Map<String, Optional<String>> values = new TreeMap<>();
+    state
+        .settings()
+        .forEach(
+            (name, present) -> {
+              String planned = topic.settings().getOrDefault(name, present);
+              if (RETENTIONS.contains(name) && isHigher(planned, present)) {
+                values.put(name, Optional.of(planned));
+              } else if (!state.own().contains(name)
+                  && (getsPolicy || topic.settings().containsKey(name))
+                  && (changes(name)
+                      || !SettingValues.areSame(
+                          defaults.inherited(name, after).orElse(present), present))) {
+                values.put(name, Optional.of(present));
+              }
+            });
+    return values;
+  }
+
+  /**
+   * Refuses defaults that would delete records at the start of brokers, before a topic can get its
+   * own value.
+   */
+  public void requireSafeStart(ClusterSpec deployed, DeploymentAnnotations notes) {
+    Map<String, Map<String, String>> had =
+        deployed.kafka().topics().stream()
+            .collect(Collectors.toMap(TopicSpec::name, TopicSpec::settings));
+    Set<String> notDeleted = notes.read(AnnotationKey.TOPIC_SETTINGS);
+    List<String> unprotected = new ArrayList<>();
+    for (TopicPlan topic : plan.topics()) {
+      topic
+          .settings()
+          .forEach(
+              (name, planned) -> {
+                String next = defaults.inherited(name, after).orElse(planned);
+                boolean deletesMore =
+                    RETENTIONS.contains(name)
+                        ? isHigher(planned, next) && (falls(name) || changes(POLICY))
+                        : name.equals(POLICY)
+                            && (changes(name) || RETENTIONS.stream().anyMatch(this::falls))
+                            && !SettingValues.areSame(planned, next);
+                if (deletesMore
+                    && !had.getOrDefault(topic.name(), Map.of()).containsKey(name)
+                    && !notDeleted.contains(topic.name() + "/" + name)) {
+                  unprotected.add(
+                      "topic %s would inherit %s=%s (expected: %s)"
+                          .formatted(topic.name(), name, next, planned));
+                }
+              });
+    }
+    Findings.requireNone(
+        FailureCode.DATA_AT_RISK,
+        "Cluster '"
+            + plan.name()
+            + "' doesn't serve, so topics can't get their own values before the defaults change",
+        unprotected,
+        "deploy the settings of the topics first, and the defaults of the brokers afterwards");
+  }
+
+  private boolean falls(String name) {
+    return isHigher(
+        defaults.inherited(name, before).orElse(""), defaults.inherited(name, after).orElse(""));
+  }
+
+  private static boolean isHigher(String one, String other) {
+    return SettingValues.limit(Optional.of(one), 0) > SettingValues.limit(Optional.of(other), 0);
+  }
+}

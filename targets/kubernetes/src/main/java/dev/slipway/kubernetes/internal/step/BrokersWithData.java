@@ -1,0 +1,90 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.image.NodeAgent;
+import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.internal.planning.VolumeSpread;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.UnrenderedFile;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Records the brokers with volumes that have served, in a file of their configuration. From it, the
+ * agent in a broker with an empty volume knows that the cluster isn't new.
+ */
+final class BrokersWithData {
+  private BrokersWithData() {}
+
+  private static Optional<WorkloadPlan> brokers(ClusterPlan plan) {
+    return plan.workload(NodeRole.BROKER)
+        .filter(
+            nodes ->
+                nodes.replicas() > 1 && nodes.asked().storage() instanceof StorageSpec.Persistent);
+  }
+
+  static boolean areRecorded(Difference difference) {
+    ClusterPlan plan = difference.rendered().plan();
+    return brokers(plan).isEmpty()
+        || recorded(difference).containsAll(PodNames.nodes(plan, NodeRole.BROKER));
+  }
+
+  private static Set<String> recorded(Difference difference) {
+    return difference
+        .observed()
+        .light()
+        .map(
+            object ->
+                object instanceof Secret secret
+                    ? SecretData.texts(secret)
+                    : object instanceof ConfigMap map ? map.getData() : Map.<String, String>of())
+        .flatMap(files -> files.getOrDefault(NodeAgent.BROKERS_WITH_DATA, "").lines())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Records what the existing objects show, before pods are created. */
+  static void keep(KubernetesClient client, Difference difference) {
+    ClusterPlan plan = difference.rendered().plan();
+    Set<String> names = recorded(difference);
+    List<String> all = PodNames.nodes(plan, NodeRole.BROKER);
+    List<String> withoutVolume =
+        all.stream()
+            .filter(
+                node ->
+                    !VolumeSpread.hasVolume(
+                        node, difference.observed().all(PersistentVolumeClaim.class)))
+            .toList();
+    // Volumes outlive the file if the cluster is deleted. The others must be able to serve.
+    if (names.isEmpty()
+        && brokers(plan)
+            .filter(nodes -> all.size() - withoutVolume.size() >= nodes.fewest())
+            .isPresent()) {
+      names.addAll(Difference.serves(plan, difference::isReady) ? all : withoutVolume);
+    }
+    all.stream().filter(difference::isReady).forEach(names::add);
+    if (!names.isEmpty()) {
+      write(client, plan, names);
+    }
+  }
+
+  static void write(KubernetesClient client, ClusterPlan plan, Collection<String> names) {
+    brokers(plan)
+        .ifPresent(
+            nodes ->
+                new UnrenderedFile(client, nodes, NodeAgent.BROKERS_WITH_DATA)
+                    .write(String.join("\n", new TreeSet<>(names))));
+  }
+}

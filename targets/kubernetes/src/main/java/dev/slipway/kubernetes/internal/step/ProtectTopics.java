@@ -1,0 +1,33 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.setting.TopicProtection;
+import java.util.List;
+
+/** Gives topics their own values before any file or dynamic setting changes a default. */
+final class ProtectTopics implements DeploymentStep {
+  /** Returns no changes, since {@link ConfigureBrokers} describes them. */
+  @Override
+  public List<Step> changes(Difference difference) {
+    return List.of();
+  }
+
+  @Override
+  public void run(Rollout rollout) {
+    TopicProtection protection = rollout.difference().topicProtection();
+    DeployContext context = rollout.context();
+    rollout
+        .serving()
+        .filter(deployed -> protection.isNeeded())
+        .ifPresent(
+            deployed ->
+                context.withBrokers(
+                    deployed,
+                    "topics can't get their own values before the defaults change",
+                    admin ->
+                        protection.apply(
+                            admin, new DeploymentAnnotations(context.target(), deployed))));
+  }
+}

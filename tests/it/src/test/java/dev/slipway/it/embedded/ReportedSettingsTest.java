@@ -1,0 +1,45 @@
+package dev.slipway.it.embedded;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.plan.ListenerSecurity;
+import dev.slipway.core.probe.BrokerQuestion;
+import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.embedded.EmbeddedDeployment;
+import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.testing.Until;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a verification goes by what each broker reports. */
+@Tag("thorough")
+class ReportedSettingsTest {
+  @Test
+  void findsBrokerThatHasStartedWithOtherFile() throws Exception {
+    try (EmbeddedDeployment kafka =
+        cluster("reported").kraft(1).kafka(2).deployTo(EmbeddedTarget.create())) {
+      kafka.broker(1).stop();
+      Files.writeString(
+          kafka.folder().resolve("reported-broker-1/server.properties"),
+          "log.retention.ms=3600000\n",
+          StandardOpenOption.APPEND);
+      kafka.broker(1).start();
+
+      VerificationReport report = kafka.verify();
+
+      assertThat(report.passed()).isFalse();
+      assertThat(report.toString())
+          .contains("log.retention.ms is 3600000 on brokers [1] and not set on brokers [0]");
+      assertThat(
+              BrokerQuestion.metadataLevel(
+                  Endpoint.parse(kafka.bootstrapServers().split(",", -1)[0]),
+                  new ListenerSecurity.Plaintext(),
+                  Until.LIMIT))
+          .isEqualTo(21);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.slipway.it.kubernetes;
+
+import static dev.slipway.core.model.StorageSpec.persistent;
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.dsl.NeedsKafka;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.testing.Repeat;
+import dev.slipway.testing.Until;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import dev.slipway.verify.internal.request.TopicReader;
+import dev.slipway.verify.internal.request.TopicWriter;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Stops three brokers in turn, and starts the last one without its volume. */
+@Tag("cluster")
+@Repeat
+class LastReplicaClusterTest {
+  private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
+
+  @RegisterExtension private final RealCluster real = RealCluster.connect();
+
+  @ParameterizedTest
+  @CsvSource({"zookeeper, 3.9.2", "secured, 3.9.2", "dedicated, 4.3.1"})
+  void keepsRecordsOfLongestOtherReplica(String kind, String version) throws Exception {
+    String name = real.registerNamespace("last-" + kind);
+    ClusterSpec spec = spec(name, kind, version);
+    try (KubernetesDeployment kafka = real.target().deploy(spec)) {
+      try (Admin admin = Admin.create(kafka.clientSettings())) {
+        // With a higher minimum, Kafka 4 would keep the second broker eligible.
+        new TopicWriter(KafkaRequests.of(admin))
+            .create(
+                new NewTopic(LEDGER.topic(), Map.of(0, List.of(0, 1, 2)))
+                    .configs(Map.of("min.insync.replicas", "1")));
+      }
+      for (int broker = 0; broker < 2; broker++) {
+        write(kafka);
+        kafka.broker(broker).stop();
+      }
+      kafka.broker(2).kill();
+      real.client()
+          .persistentVolumeClaims()
+          .inNamespace(name)
+          .withName("data-" + name + "-broker-2")
+          .withTimeoutInMillis(Until.LIMIT.toMillis())
+          .delete();
+
+      assertThatThrownBy(() -> real.target().deploy(spec))
+          .isInstanceOf(NotReadyException.class)
+          .hasMessageContainingAll("ledger-0", "recoverPartitions()");
+      assertThat(kafka.diagnose().losses())
+          .singleElement()
+          .asString()
+          .contains(name + "-broker-2", "ledger-0");
+      assertThat(kafka.recoverPartitions()).contains("ledger-0");
+      real.target().deploy(spec).close();
+
+      assertThat(kafka.verify(Until.LIMIT).orThrow().notes())
+          .noneMatch(note -> note.contains("specification"));
+      try (Admin admin = Admin.create(kafka.clientSettings())) {
+        assertThat(
+                admin
+                    .listOffsets(Map.of(LEDGER, OffsetSpec.latest()))
+                    .partitionResult(LEDGER)
+                    .get()
+                    .offset())
+            .isEqualTo(20);
+        assertThat(
+                TopicReader.ids(
+                    new TopicReader(KafkaRequests.of(admin))
+                        .describe(LEDGER.topic())
+                        .partitions()
+                        .get(0)
+                        .replicas()))
+            .containsExactly(0, 1, 2);
+      }
+      assertThat(real.target().diff(spec).isEmpty()).isTrue();
+    }
+  }
+
+  private static ClusterSpec spec(String name, String kind, String version) {
+    NeedsKafka quorum =
+        switch (kind) {
+          case "zookeeper" ->
+              cluster(name).zookeeper(servers -> servers.servers(1).storage(persistent("1Gi")));
+          case "dedicated" ->
+              cluster(name)
+                  .kraft(controllers -> controllers.controllers(1).storage(persistent("1Gi")));
+          default -> cluster(name).kraft();
+        };
+    ClusterSpec spec =
+        quorum
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(3)
+                        .version(version)
+                        .storage(persistent("1Gi"))
+                        .resources(resources -> resources.heap("320Mi")))
+            .build();
+    return kind.equals("secured") ? cluster(spec).secured().build() : spec;
+  }
+
+  private static void write(KubernetesDeployment kafka) throws Exception {
+    try (KafkaProducer<String, String> producer =
+        new KafkaProducer<>(
+            kafka.clientSettings(), new StringSerializer(), new StringSerializer())) {
+      for (int record = 0; record < 10; record++) {
+        producer.send(new ProducerRecord<>(LEDGER.topic(), "x")).get();
+      }
+    }
+  }
+}

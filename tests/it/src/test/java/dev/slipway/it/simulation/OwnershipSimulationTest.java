@@ -1,0 +1,109 @@
+package dev.slipway.it.simulation;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.target.Deployment;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.testkit.internal.FixtureClusters;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that deployments, deletions and fixtures leave what belongs to others. */
+@Tag("api-server")
+class OwnershipSimulationTest {
+  @RegisterExtension
+  static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
+
+  private final KubernetesClient client = API.client();
+  private final Simulation simulation = Simulation.start(client);
+  private final String namespace = simulation.namespace;
+  private final ClusterSpec spec = Layout.ZOOKEEPER.spec(namespace);
+  private final KubernetesTarget target = new Caller(simulation).target;
+
+  @BeforeAll
+  static void createNodes() {
+    KubernetesModel.createNodes(API.client());
+  }
+
+  @AfterEach
+  void checkInvariants() {
+    simulation.close();
+  }
+
+  @Test
+  void keepsCopiesWithLabelsOfCluster() {
+    target.deploy(spec).close();
+    ConfigMap files =
+        client.configMaps().inNamespace(namespace).withName("shop-zookeeper").require();
+    PersistentVolumeClaim claim =
+        client
+            .persistentVolumeClaims()
+            .inNamespace(namespace)
+            .withName("data-shop-broker-0")
+            .require();
+    List<HasMetadata> copies =
+        List.of(
+            files.edit().withMetadata(renamed(files, "backup")).build(),
+            claim
+                .edit()
+                .withMetadata(renamed(claim, "clone-shop-broker-7"))
+                .editSpec()
+                .withNewDataSource(null, "PersistentVolumeClaim", "data-shop-broker-0")
+                .endSpec()
+                .build());
+    copies.forEach(copy -> client.resource(copy).create());
+
+    assertThat(target.deleteEmptiedVolumes().diff(spec).isEmpty()).isTrue();
+    simulation.expectDeletionWithVolumes();
+    target.attach(Layout.CLUSTER, namespace).deleteWithVolumes();
+
+    assertThat(copies).noneMatch(copy -> client.resource(copy).require().isMarkedForDeletion());
+    assertThat(client.namespaces().withName(namespace).require().isMarkedForDeletion()).isFalse();
+    assertThat(client.resource(files).get()).isNull();
+  }
+
+  @Test
+  void refusesZooKeeperOfClusterWithSameName() {
+    target.deploy(spec).close();
+    ClusterSpec second = cluster(spec).inNamespaces(namespace, namespace + "-second").build();
+
+    assertThatThrownBy(() -> target.deploy(second))
+        .hasMessageContainingAll("another cluster of this name", "nothing was changed");
+  }
+
+  @Test
+  void keepsClusterThatExistedBeforeTest() {
+    Deployment created = FixtureClusters.deploy(spec, target);
+
+    FixtureClusters.end(FixtureClusters.deploy(spec, target));
+    assertThat(target.exists(spec)).isTrue();
+
+    simulation.expectDeletionWithVolumes();
+    FixtureClusters.end(created);
+    assertThat(target.exists(spec)).isFalse();
+  }
+
+  private static ObjectMeta renamed(HasMetadata object, String name) {
+    return object
+        .getMetadata()
+        .edit()
+        .withName(name)
+        .withUid(null)
+        .withResourceVersion(null)
+        .withManagedFields(List.of())
+        .build();
+  }
+}
