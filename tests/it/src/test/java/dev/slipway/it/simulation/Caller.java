@@ -15,8 +15,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -52,6 +54,7 @@ final class Caller {
   /** The addresses that it has read from the API server, and the names of its reads from Kafka. */
   final List<String> reads = new CopyOnWriteArrayList<>();
 
+  private final Map<String, Runnable> beforeWrites = new ConcurrentHashMap<>();
   private int requests;
   private volatile boolean isKilled;
   private volatile boolean isHit;
@@ -145,7 +148,14 @@ final class Caller {
     return write("kafka/" + name, () -> request.apply(outcome));
   }
 
+  /** Runs an action once, before the first of the {@link #writes} with a name. */
+  Caller before(String write, Runnable action) {
+    beforeWrites.put(write, action);
+    return this;
+  }
+
   private <T> T write(String name, Supplier<T> request) {
+    Optional.ofNullable(beforeWrites.remove(name)).ifPresent(Runnable::run);
     return simulation.event(
         name,
         () -> {
