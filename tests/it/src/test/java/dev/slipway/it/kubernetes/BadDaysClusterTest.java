@@ -142,7 +142,6 @@ class BadDaysClusterTest {
     String lostNode = victim.get().getSpec().getNodeName();
     keepVolumeInZone("broker-" + lost, lostNode);
     beginSlowMove(admin, pair.get(1), pair.get(0));
-    assertThat(metric(pair.get(0), "kafka_server_followerreplication_byte_rate")).isPositive();
 
     setAvailable(lostNode, false);
     String killed = victim.get().getMetadata().getUid();
@@ -217,7 +216,12 @@ class BadDaysClusterTest {
       for (int record = 0; record < 100; record++) {
         producer.send(new ProducerRecord<>("moving", "x".repeat(FETCH_BYTES))).get();
       }
-      producer.send(new ProducerRecord<>("throttled", "x")).get();
+      // The rate covers only the last seconds, in which a busy follower may have fetched nothing.
+      Until.met(
+          () -> {
+            producer.send(new ProducerRecord<>("throttled", "x")).get();
+            return metric(to, "kafka_server_followerreplication_byte_rate") > 0;
+          });
     }
     admin
         .alterPartitionReassignments(
