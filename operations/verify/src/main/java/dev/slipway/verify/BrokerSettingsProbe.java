@@ -15,6 +15,8 @@ import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.probe.ProbeResult;
 import dev.slipway.core.problem.RequestRefusedException;
+import dev.slipway.core.settings.Setting;
+import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.verify.internal.admin.KafkaAdmin;
 import dev.slipway.verify.internal.existing.KafkaReleases;
 import dev.slipway.verify.internal.request.KafkaErrors;
@@ -46,12 +48,20 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
   /** Returns the result; none if brokers don't respond, which other probes report. */
   List<ProbeResult> run(Deadline deadline) {
     Stopwatch begin = Stopwatch.start();
-    Map<Integer, Map<String, SettingInForce>> reported;
+    Map<Integer, Map<String, SettingInForce>> reported = new TreeMap<>();
     try {
-      reported = deadline.check(() -> read(deadline), now -> unequal(now).isEmpty());
+      deadline.check(
+          () -> {
+            reported.putAll(read(deadline));
+            return unequal(reported);
+          },
+          List::isEmpty);
     } catch (RequestRefusedException | BrokersUnavailableException e) {
-      notes.add("the settings of brokers are not compared: " + KafkaErrors.seen(e));
-      return List.of();
+      // The time-out of a repeated request doesn't undo an earlier response.
+      if (reported.isEmpty()) {
+        notes.add("the settings of brokers are not compared: " + KafkaErrors.seen(e));
+        return List.of();
+      }
     }
     noteVersions(reported, deadline);
     List<String> unequal = unequal(reported);
@@ -66,7 +76,18 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
               "brokers have started with different files: deploy the specification again"));
     }
     noteUnplanned(reported);
-    return List.of(ProbeResult.passed(NAME, "kafka", begin.elapsed(), "the same on all brokers"));
+    List<Integer> withOwn =
+        reported.entrySet().stream()
+            .filter(broker -> broker.getValue().values().stream().anyMatch(SettingInForce::changed))
+            .map(Map.Entry::getKey)
+            .toList();
+    return List.of(
+        ProbeResult.passed(
+            NAME,
+            "kafka",
+            begin.elapsed(),
+            "the same on all brokers"
+                + (withOwn.isEmpty() ? "" : ", except values that were set only for " + withOwn)));
   }
 
   private Set<String> names() {
@@ -143,7 +164,7 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
               used ->
                   planned
                       .map(value -> !SettingValues.areSame(value, used.value()))
-                      .orElse(used.inFile().isPresent()))
+                      .orElseGet(() -> !isDefault(name, used.value())))
           .forEach(used -> others.add(name + "=" + used.value()));
     }
     if (!others.isEmpty()) {
@@ -151,6 +172,14 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
           "brokers use values that the specification doesn't have: "
               + ShortList.of(List.copyOf(others), MOST_NAMES));
     }
+  }
+
+  private boolean isDefault(String name, String value) {
+    return SettingsCatalog.kafkaBroker(plan.spec().kafka().version())
+        .find(name)
+        .flatMap(Setting::defaultValue)
+        .filter(known -> SettingValues.areSame(known, value))
+        .isPresent();
   }
 
   private void noteVersions(Map<Integer, Map<String, SettingInForce>> reported, Deadline deadline) {

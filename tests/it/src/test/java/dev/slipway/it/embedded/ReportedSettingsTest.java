@@ -10,8 +10,12 @@ import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Until;
+import dev.slipway.verify.internal.admin.KafkaAdmin;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +26,11 @@ class ReportedSettingsTest {
   void findsBrokerThatHasStartedWithOtherFile() throws Exception {
     try (EmbeddedDeployment kafka =
         cluster("reported").kraft(1).kafka(2).deployTo(EmbeddedTarget.create())) {
+      assertThat(kafka.verify().notes()).noneMatch(note -> note.contains("specification"));
+      try (KafkaAdmin admin = new KafkaAdmin(KafkaRequests.open(kafka.clientSettings()))) {
+        admin.changeAll(Map.of("log.retention.bytes", Optional.of("5000000")), Until.LIMIT);
+      }
+      Until.met(() -> kafka.verify().notes().toString().contains("log.retention.bytes=5000000"));
       kafka.broker(1).stop();
       Files.writeString(
           kafka.folder().resolve("reported-broker-1/server.properties"),
@@ -31,7 +40,7 @@ class ReportedSettingsTest {
 
       VerificationReport report = kafka.verify();
 
-      assertThat(report.passed()).isFalse();
+      assertThat(report.passed()).as(report.toString()).isFalse();
       assertThat(report.toString())
           .contains("log.retention.ms is 3600000 on brokers [1] and not set on brokers [0]");
       assertThat(

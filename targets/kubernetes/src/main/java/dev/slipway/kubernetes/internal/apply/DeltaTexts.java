@@ -22,7 +22,7 @@ public final class DeltaTexts {
           delta.path()
               + " "
               + (keepsValue(delta)
-                  ? delta.after().orElse("") + " becomes its own value"
+                  ? delta.after().orElse("") + " becomes its own value before any default changes"
                   : values(delta));
       case OTHER_FILE ->
           delta.path()

@@ -80,7 +80,7 @@ public record EmptyBrokers(
                 "restore the volumes, or start the brokers without these records: " + release)
             : new Loss(
                 names,
-                "they wait with new volumes, since other replicas would discard their records of partitions that have no leader: "
+                "they wait with new volumes, so that the other replicas keep their records; these partitions have no leader: "
                     + named,
                 "restore the volumes, or call recoverPartitions() of the attached deployment, which elects the longest other replicas; then deploy again"));
   }

@@ -44,10 +44,11 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
               "Unable to load database on disk",
               "the data on the volume is damaged or of another version"));
 
-  // ZooKeeper's client reports an unresolved name in any of these forms.
+  // ZooKeeper's client reports an unresolved name in any of these forms. KRaft always logs
+  // its voters unresolved.
   private static final Pattern UNRESOLVED =
       Pattern.compile(
-          "java\\.net\\.UnknownHostException: |Unable to resolve address: |/<unresolved>:");
+          "java\\.net\\.UnknownHostException: |Unable to resolve address: |^(?!.*(VoterSet|Endpoints)\\().*/<unresolved>:");
   private static final String OTHER_DOMAIN =
       "this name does not resolve in the pod, as is normal until the pod of that name runs; fix: if the Kubernetes cluster has another DNS"
           + " domain, set KubernetesTarget.clusterDomain(...): /etc/resolv.conf of any pod contains"
@@ -81,7 +82,7 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
                 line ->
                     new LogErrorDiagnosis(
                         line,
-                        "as a leader, it would make the other replicas discard their records; fix: start the other brokers",
+                        "as a leader, it would make the other replicas discard their records",
                         false))
             .or(
                 () ->

@@ -170,6 +170,9 @@ public final class DynamicBrokerConfigs {
     Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.REMOVED_SETTINGS));
     leftOut.removeAll(names);
     delete(leftOut);
+    if (!leftOut.isEmpty()) {
+      tracker.report("settings", "removed for all brokers: " + leftOut);
+    }
     notes.write(AnnotationKey.REMOVED_SETTINGS, Set.of());
   }
 
@@ -185,9 +188,7 @@ public final class DynamicBrokerConfigs {
             if (!isInForce(wanted, broker.get(name))) {
               others.putIfAbsent(
                   name,
-                  Optional.ofNullable(broker.get(name))
-                      .map(SettingInForce::value)
-                      .orElse("nothing"));
+                  Optional.ofNullable(broker.get(name)).map(SettingInForce::value).orElse("none"));
             }
           });
     }

@@ -135,4 +135,13 @@ class LogErrorDiagnosisTest {
                 .meaning())
         .isEmpty();
   }
+
+  @Test
+  void ignoresUnresolvedAddressesOfVoters() {
+    assertThat(
+            LogErrorDiagnosis.in(
+                List.of(
+                    "INFO Latest set of voters is VoterSet(voters={1=controller-0/<unresolved>:9090})")))
+        .isEmpty();
+  }
 }
