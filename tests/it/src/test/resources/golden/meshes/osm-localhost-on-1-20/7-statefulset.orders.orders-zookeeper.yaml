@@ -52,8 +52,7 @@ spec:
         - "-ec"
         - "mkdir -p /data/zookeeper \"$ZOOCFGDIR\" \"$ZOO_LOG_DIR\"; cp /etc/slipway/\"\
           $POD_NAME\".myid /data/zookeeper/myid; cp /etc/slipway/\"$POD_NAME\".cfg\
-          \ \"$ZOOCFGDIR/zoo.cfg\"; export JVMFLAGS=\"-XX:+ExitOnOutOfMemoryError\
-          \ ${JVMFLAGS:-}\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
+          \ \"$ZOOCFGDIR/zoo.cfg\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
           \ ${SERVER_JVMFLAGS:-}\"; if [ ! -e /etc/slipway/exempt-from-validation\
           \ ] || grep -qxF \"$POD_NAME\" /etc/slipway/exempt-from-validation; then\
           \ touch /data/zookeeper/initialize; fi; exec zkServer.sh start-foreground"
@@ -65,8 +64,8 @@ spec:
         - name: "CLASSPATH"
           value: "/conf"
         - name: "JVMFLAGS"
-          value: "-Dlogback.configurationFile=/etc/slipway/logback.xml -Dsun.net.inetaddr.ttl=5\
-            \ -Dsun.net.inetaddr.negative.ttl=0"
+          value: "-XX:+ExitOnOutOfMemoryError -Dlogback.configurationFile=/etc/slipway/logback.xml\
+            \ -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
         - name: "ZOOCFGDIR"
           value: "/tmp/conf"
         - name: "ZOO_LOG_DIR"

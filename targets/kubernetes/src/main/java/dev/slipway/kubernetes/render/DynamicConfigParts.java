@@ -82,7 +82,6 @@ final class DynamicConfigParts {
         Stream.concat(
                 Stream.of(
                     KafkaEntrypoint.CLASS_DATA,
-                    ZooKeeperEntrypoint.EXIT_WITHOUT_HEAP,
                     NodeAgent.CATCH_UP,
                     NodeAgent.CLASS_PATH,
                     NodeAgent.VOTE,
@@ -255,7 +254,7 @@ final class DynamicConfigParts {
   }
 
   private String withoutStart(String text) {
-    String rest = text;
+    String rest = ZooKeeperEntrypoint.withoutExit(text);
     for (String part : ofStart) {
       rest = rest.replace(part, "");
     }

@@ -100,15 +100,10 @@ class ReleasedLayoutsTest {
           .getArgs()
           .removeAll(KafkaEntrypoint.CONNECTION_TIMEOUTS);
       // Nor are the exit of ZooKeeper and the digest of dynamic settings.
-      set.getSpec()
-          .getTemplate()
-          .getSpec()
-          .getContainers()
-          .get(0)
-          .getCommand()
-          .replaceAll(word -> word.replace(ZooKeeperEntrypoint.EXIT_WITHOUT_HEAP, ""));
+
       set.getSpec().getTemplate().getMetadata().getAnnotations().remove(LiveSettings.ANNOTATION);
       Map<String, String> fields = new TreeMap<>(fields(set));
+      fields.replaceAll((path, value) -> ZooKeeperEntrypoint.withoutExit(value));
       // The agent's part of probes and options is in no hash.
       fields
           .keySet()

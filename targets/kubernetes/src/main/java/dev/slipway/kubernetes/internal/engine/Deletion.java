@@ -179,25 +179,9 @@ public final class Deletion {
       Optional<Step> stop = running.stop(workload);
       if (stop.isPresent()) {
         begin(stop.get(), changes.steps(), lease);
-        // A kubelet keeps the first grace period, so the pods come before their StatefulSet.
         running
             .gracePeriod(workload)
-            .ifPresent(
-                seconds ->
-                    requests.atOnce(
-                        running.pods(workload).stream()
-                            .<Supplier<Object>>map(
-                                pod ->
-                                    () ->
-                                        client
-                                            .resource(pod)
-                                            .withGracePeriod(
-                                                Math.min(
-                                                    seconds,
-                                                    pod.getSpec()
-                                                        .getTerminationGracePeriodSeconds()))
-                                            .delete())
-                            .toList()));
+            .ifPresent(seconds -> stop(running.pods(workload), seconds, requests));
         end(workload);
       }
     }
@@ -287,6 +271,16 @@ public final class Deletion {
     }
     Namespace there = client.namespaces().withName(namespace).get();
     return there == null || there.getMetadata().getDeletionTimestamp() != null;
+  }
+
+  /** Deletes pods before their StatefulSet, since a kubelet keeps the first grace period. */
+  private void stop(List<Pod> pods, long longestGracePeriod, RequestExecutor requests) {
+    List<Supplier<Object>> deletions = new ArrayList<>();
+    for (Pod pod : pods) {
+      long seconds = Math.min(longestGracePeriod, pod.getSpec().getTerminationGracePeriodSeconds());
+      deletions.add(() -> client.resource(pod).withGracePeriod(seconds).delete());
+    }
+    requests.atOnce(deletions);
   }
 
   private void end(WorkloadPlan workload) {

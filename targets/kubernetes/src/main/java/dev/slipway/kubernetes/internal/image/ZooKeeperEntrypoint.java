@@ -20,11 +20,13 @@ import java.util.stream.Stream;
  */
 public final class ZooKeeperEntrypoint implements ImageEntrypoint {
   /**
-   * The command with which a server exits when its heap is exhausted. The signal of ZooKeeper's own
+   * The option with which a server exits when its heap is exhausted. The signal of ZooKeeper's own
    * script has no effect on the first process of a container.
    */
-  public static final String EXIT_WITHOUT_HEAP =
-      "export JVMFLAGS=\"-XX:+ExitOnOutOfMemoryError ${JVMFLAGS:-}\"; ";
+  private static final String EXIT_WITHOUT_HEAP = "-XX:+ExitOnOutOfMemoryError ";
+
+  private static final String LOGGING =
+      "-Dlogback.configurationFile=" + ContainerLayout.CONFIG_FOLDER + "/" + ZooKeeperLogging.FILE;
 
   /**
    * The folder of zoo.cfg. It is below the scratch folder, so that the file can be rewritten later.
@@ -76,10 +78,7 @@ public final class ZooKeeperEntrypoint implements ImageEntrypoint {
                     "cp " + file(ContainerLayout.SERVER_ID) + " " + data + "/myid",
                     "cp " + file(ContainerLayout.SERVER_FILE) + " \"$ZOOCFGDIR/zoo.cfg\""),
                 preparation,
-                List.of(
-                    EXIT_WITHOUT_HEAP
-                        + DataValidation.commands(data)
-                        + "exec zkServer.sh start-foreground"))
+                List.of(DataValidation.commands(data) + "exec zkServer.sh start-foreground"))
             .flatMap(List::stream)
             .collect(Collectors.joining("; ")));
   }
@@ -104,12 +103,9 @@ public final class ZooKeeperEntrypoint implements ImageEntrypoint {
     environment.put("CLASSPATH", "/conf");
     environment.put("ZOOCFGDIR", CONFIG_FOLDER);
     environment.put("ZOO_LOG_DIR", ContainerLayout.SCRATCH + "/logs");
-    String logging =
-        "-Dlogback.configurationFile="
-            + ContainerLayout.CONFIG_FOLDER
-            + "/"
-            + ZooKeeperLogging.FILE;
-    environment.put(optionsVariable(), heap.map(option -> option + " " + logging).orElse(logging));
+    environment.put(
+        optionsVariable(),
+        heap.map(option -> option + " ").orElse("") + EXIT_WITHOUT_HEAP + LOGGING);
     return environment;
   }
 
@@ -139,5 +135,10 @@ public final class ZooKeeperEntrypoint implements ImageEntrypoint {
   @Override
   public long graceSeconds() {
     return GRACE_SECONDS;
+  }
+
+  /** Returns JVM options without ZooKeeper's option to exit. That of Kafka or of the user stays. */
+  public static String withoutExit(String options) {
+    return options.replace(EXIT_WITHOUT_HEAP + LOGGING, LOGGING);
   }
 }
