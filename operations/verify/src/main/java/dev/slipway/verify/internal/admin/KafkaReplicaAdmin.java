@@ -256,7 +256,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
                 partition.replicas().stream().anyMatch(node -> brokers.contains(node.id()))
                     && partition.isr().stream().allMatch(node -> brokers.contains(node.id())))
         .stream()
-        .map(partition -> key(partition).toString())
+        .map(PartitionReplicas::name)
         .toList();
   }
 

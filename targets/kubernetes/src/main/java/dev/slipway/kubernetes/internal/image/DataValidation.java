@@ -5,11 +5,8 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -86,13 +83,7 @@ public final class DataValidation {
    * @return empty if all pods are exempt
    */
   public static Optional<Set<String>> exempt(HasMetadata configuration) {
-    Map<String, String> files = Map.of();
-    if (configuration instanceof ConfigMap map && map.getData() != null) {
-      files = map.getData();
-    } else if (configuration instanceof Secret secret) {
-      files = SecretData.texts(secret);
-    }
-    return Optional.ofNullable(files.get(EXEMPT))
+    return Optional.ofNullable(SecretData.files(configuration).get(EXEMPT))
         .map(text -> text.lines().collect(Collectors.toSet()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.image;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -26,6 +27,14 @@ public final class SecretData {
     bytes(secret)
         .forEach((key, value) -> texts.put(key, new String(value, StandardCharsets.UTF_8)));
     return texts;
+  }
+
+  /** Returns the files of a ConfigMap or a Secret by their names. Other objects have none. */
+  public static Map<String, String> files(HasMetadata object) {
+    if (object instanceof Secret secret) {
+      return texts(secret);
+    }
+    return object instanceof ConfigMap map && map.getData() != null ? map.getData() : Map.of();
   }
 
   /** Returns an object as the API server returns it: a Secret has all values in {@code data}. */

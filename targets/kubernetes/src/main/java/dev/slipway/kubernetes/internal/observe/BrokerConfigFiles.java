@@ -1,9 +1,7 @@
 package dev.slipway.kubernetes.internal.observe;
 
 import dev.slipway.kubernetes.internal.image.SecretData;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Collection;
@@ -45,12 +43,7 @@ public final class BrokerConfigFiles {
   }
 
   private static Map<String, String> files(HasMetadata object) {
-    Map<String, String> files = new TreeMap<>();
-    if (object instanceof ConfigMap map && map.getData() != null) {
-      files.putAll(map.getData());
-    } else if (object instanceof Secret secret) {
-      files.putAll(SecretData.texts(secret));
-    }
+    Map<String, String> files = new TreeMap<>(SecretData.files(object));
     files.keySet().removeIf(name -> !name.endsWith(FILE));
     return files;
   }

@@ -15,8 +15,6 @@ import dev.slipway.kubernetes.internal.image.StartScript;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.render.DynamicSettings;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,12 +127,7 @@ public final class PlannedSettings {
                                 container.getCommand().stream(), container.getArgs().stream())),
                 rendered
                     .filesOfNodes()
-                    .map(
-                        files ->
-                            (files instanceof Secret secret
-                                    ? SecretData.texts(secret)
-                                    : ((ConfigMap) files).getData())
-                                .getOrDefault(StartScript.FILE, "")))
+                    .map(files -> SecretData.files(files).getOrDefault(StartScript.FILE, "")))
             .collect(Collectors.joining(" "));
     Set<String> names = SettingsCatalog.kafkaBroker(plan.spec().kafka().version()).names();
     names.removeAll(IGNORED);

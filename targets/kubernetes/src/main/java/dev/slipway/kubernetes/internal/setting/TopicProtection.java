@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 public final class TopicProtection {
   static final String POLICY = "cleanup.policy";
-  static final Set<String> RETENTIONS = Set.of("retention.ms", "retention.bytes");
+  private static final Set<String> RETENTIONS = Set.of("retention.ms", "retention.bytes");
 
   private final ClusterPlan plan;
   private final TopicDefaults defaults;

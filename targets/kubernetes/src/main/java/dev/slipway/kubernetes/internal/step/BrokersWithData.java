@@ -10,13 +10,10 @@ import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.UnrenderedFile;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,11 +43,7 @@ final class BrokersWithData {
     return difference
         .observed()
         .light()
-        .map(
-            object ->
-                object instanceof Secret secret
-                    ? SecretData.texts(secret)
-                    : object instanceof ConfigMap map ? map.getData() : Map.<String, String>of())
+        .map(SecretData::files)
         .flatMap(files -> files.getOrDefault(NodeAgent.BROKERS_WITH_DATA, "").lines())
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -94,23 +94,20 @@ public record PreRestartActions(
   public void around(NodePlan node, Runnable restart) {
     if (node instanceof BrokerPlan broker) {
       versionCheck.accept(broker);
-      beforeRestart(node);
+      beforeRestart(broker);
       new AddressVerifier(access, tracker).keepReachable(broker, restart);
     } else {
       restart.run();
     }
   }
 
-  private void beforeRestart(NodePlan node) {
+  private void beforeRestart(BrokerPlan node) {
     ClusterPlan plan = access.plan();
-    if (node instanceof BrokerPlan
-        && !plan.listenersChangeLive()
+    if (!plan.listenersChangeLive()
         && plan.listeners().stream().anyMatch(ListenerPlan::opensOutside)) {
       listeners.requireNewAddresses(access);
     }
-    if (node instanceof BrokerPlan
-        && !plan.usesKraft(NodeRole.BROKER)
-        && !plan.listenersChangeLive()) {
+    if (!plan.usesKraft(NodeRole.BROKER) && !plan.listenersChangeLive()) {
       requests.run(
           () -> {
             try (ClusterAdmin admin = access.admin()) {
