@@ -1,6 +1,7 @@
 package dev.slipway.it.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -76,6 +77,8 @@ final class RestoredObjects implements AfterEachCallback {
     // A rollback of a takeover reads the field managers, and restores Services with their
     // addresses.
     created.add(server.client().resource(object).create());
+    // The creator of an object becomes the manager of all its fields.
+    FieldManagers.restore(server.client(), object);
     JsonNode status =
         server
             .client()
