@@ -94,7 +94,13 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
 
   private void checkUser(String entry, boolean isAdded) {
     String[] words = entry.split(" ", -1);
-    requireStep(words[0]);
+    // The way back from TLS first completes the begun stage, which adds the users.
+    if (!isAdded
+        || !diff.summary()
+            .notCompared()
+            .contains("users, since a change between plaintext and TLS is unfinished")) {
+      requireStep(words[0]);
+    }
     if (words[1].equals("ALLOW") && !isAdded) {
       requireRisk(Risk.Kind.INTERRUPTS_CLIENTS, words[0]);
     }
