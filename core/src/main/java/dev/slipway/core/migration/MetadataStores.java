@@ -139,7 +139,7 @@ public record MetadataStores(
       throw new IOException(
           (lags
                   ? "ZooKeeper lacks changes that the KRaft controllers have made"
-                      + StoreComparison.lines(stores.differences())
+                      + stores.describe(stores.differences())
                   : "KRaft lacks metadata that ZooKeeper has" + StoreComparison.lines(missing))
               + "\n  Create the missing entries with an admin client. To continue and lose the metadata that only ZooKeeper has, call "
               + OPTION
@@ -152,8 +152,13 @@ public record MetadataStores(
   public void awaitDualWrite() {
     retry(
         "the controllers can't be removed yet",
-        () ->
-            requireNone(compareForRollback().map(StoreComparison::differences).orElse(List.of())));
+        () -> {
+          Optional<StoreComparison> stores = compareForRollback();
+          if (stores.isPresent()) {
+            requireNone(stores.get(), stores.get().differences());
+          }
+          return true;
+        });
   }
 
   /**
@@ -166,7 +171,7 @@ public record MetadataStores(
         () -> {
           Optional<StoreComparison> stores = compareForRollback();
           if (stores.isPresent() && !discardsDifferences) {
-            requireNone(stores.get().differences(one -> !one.canBeCopied()));
+            requireNone(stores.get(), stores.get().differences(one -> !one.canBeCopied()));
           }
           if (stores.isPresent() && stores.get().lags()) {
             throw new IOException(
@@ -222,7 +227,7 @@ public record MetadataStores(
       throws IOException {
     List<Difference> lost = stores.differences(one -> !one.canBeCopied());
     if (!discardsDifferences) {
-      requireNone(lost);
+      requireNone(stores, lost);
     }
     List<Difference> open = stores.differences(Difference::canBeCopied);
     if (open.isEmpty()) {
@@ -251,7 +256,7 @@ public record MetadataStores(
       changes.write(client);
     }
     throw new IOException(
-        "the metadata in ZooKeeper and KRaft still differs" + StoreComparison.lines(open));
+        "the metadata in ZooKeeper and KRaft still differs" + stores.describe(open));
   }
 
   /**
@@ -268,16 +273,16 @@ public record MetadataStores(
     }
   }
 
-  private static boolean requireNone(List<Difference> differences) throws IOException {
+  private static void requireNone(StoreComparison stores, List<Difference> differences)
+      throws IOException {
     if (!differences.isEmpty()) {
       throw new IOException(
           "the metadata in ZooKeeper and KRaft differs"
-              + StoreComparison.lines(differences)
+              + stores.describe(differences)
               + "\n  Deleting a topic loses its records. Create or delete these entries with an admin client until both sides agree. To continue and lose the metadata that only KRaft has, call "
               + OPTION
               + ".");
     }
-    return true;
   }
 
   /** Compares the stores; empty if the controllers haven't taken over from ZooKeeper. */

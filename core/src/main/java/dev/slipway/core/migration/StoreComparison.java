@@ -98,6 +98,14 @@ record StoreComparison(
     return differences.stream().filter(matches).toList();
   }
 
+  /** Returns the lines of differences, and a further line if ZooKeeper lags. */
+  String describe(List<Difference> some) {
+    return lines(some)
+        + (lags
+            ? "\n  The controllers write to ZooKeeper late or not at all. First stop the clients that change topics, settings or ACLs, and deploy again."
+            : "");
+  }
+
   /** Returns a line for each of the first items, and the number of the others. */
   static String lines(List<?> items) {
     return ShortList.lines("\n  - ", items, MAX_LINES);

@@ -123,6 +123,7 @@ class MetadataDifferencesTest {
       assertThatThrownBy(stores(kafka, Duration.ZERO)::awaitDualWrite)
           .hasMessageContainingAll(
               "topics: late is only in KRaft",
+              "First stop the clients that change topics",
               "topics: deleted is deleted only in KRaft",
               "settings: topics/changed retention.ms is -1 in KRaft, and 123456789 in ZooKeeper");
       MetadataStores unreachable =

@@ -5,7 +5,6 @@ import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -37,12 +36,15 @@ final class TopicChurn implements AutoCloseable {
                       .configs(Map.of("retention.ms", "123456789"))))
           .all()
           .get();
+      // A broker with ZooKeeper learns of a topic after the controller has written it there.
+      // A client that doesn't wait for this can be faster, so that ZooKeeper never catches up.
+      Until.met(() -> admin.listTopics().names().get().contains("churn-" + created));
       admin.deleteTopics(List.of("churn-" + (created - 1))).all().get();
       deleted.incrementAndGet();
-    } catch (ExecutionException missingOrWithoutController) {
-      // The next topic is independent of this one.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (Exception missingOrWithoutController) {
+      // The next topic is independent of this one.
     }
   }
 
