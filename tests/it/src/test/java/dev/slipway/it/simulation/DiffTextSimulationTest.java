@@ -4,6 +4,7 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.loadBalancerPerBroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.kubernetes.KubernetesTarget;
@@ -92,6 +93,18 @@ class DiffTextSimulationTest {
     texts.put(
         "scaling-with-upgrade.txt",
         text(cluster(base).kafka(kafka -> kafka.brokers(5).version("4.3.1")).build()));
+    texts.put(
+        "security-added.txt",
+        text(
+            cluster(base)
+                .secured(
+                    security ->
+                        security
+                            .listener(
+                                "client",
+                                listener -> listener.authentication(Authentication.SCRAM_SHA_512))
+                            .user("checkout", user -> user.produce("orders")))
+                .build()));
     texts.put(
         "removed-setting.txt", text(MigrationCopies.withoutSetting(base, "log.retention.ms")));
     texts.put(

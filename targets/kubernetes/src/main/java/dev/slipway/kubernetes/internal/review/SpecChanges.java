@@ -39,6 +39,10 @@ public final class SpecChanges {
   private static final Pattern DURATION =
       Pattern.compile("PT(?=\\d)(\\d{1,9}H)?(\\d{1,2}M)?(\\d{1,2}(\\.\\d{1,9})?S)?");
 
+  /** The name of a secured listener, which the paths of its other options have. */
+  private static final Pattern LISTENER_NAME =
+      Pattern.compile("security\\.listeners\\[[^]]*]\\.name");
+
   /** The options that the line of an added part has. */
   private static final Pattern OUTLINED =
       Pattern.compile(
@@ -116,7 +120,7 @@ public final class SpecChanges {
                 .map(Map.Entry::getValue),
             paths.stream()
                 .filter(which)
-                .filter(path -> !followsFromPart(path))
+                .filter(path -> !followsFromPart(path) && !LISTENER_NAME.matcher(path).matches())
                 .map(this::delta)
                 .distinct()
                 .map(line))

@@ -65,6 +65,15 @@ public final class SpecRisks {
           option ->
               option.path().startsWith("quorum.") && !option.path().startsWith("quorum.exposure."));
     }
+    if (deployed.spec().security().isPresent() != next.spec().security().isPresent()) {
+      // The options of secured(...) come and go with it, also those that the user has not typed.
+      options.removeIf(option -> option.path().startsWith("security."));
+      all.risks.add(
+          new Risk(
+              Risk.Kind.INTERRUPTS_CLIENTS,
+              "clients may need other credentials, since secured(...) is "
+                  + (next.spec().security().isPresent() ? "added" : "left out")));
+    }
     all.risks.addAll(DeltaRisks.of(Stream.concat(inKafka.stream(), options.stream()).toList()));
     return all.risks;
   }
