@@ -183,9 +183,16 @@ final class JsonErrorTranslator {
     String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     Matcher refused = REFUSED.matcher(message);
     if (refused.matches()) {
-      return new MalformedSpecException(place.toString(), refused.group(1), refused.group(2));
+      return new MalformedSpecException(
+          place.toString(), withoutName(refused.group(1), place), refused.group(2));
     }
     return new MalformedSpecException(place.toString(), place.value(there), message);
+  }
+
+  /** Returns a refused value without the name before it, if the path ends with that name. */
+  private static String withoutName(String value, JsonPath place) {
+    String[] parts = value.split(": ", 2);
+    return parts.length == 2 && place.toString().endsWith("." + parts[0]) ? parts[1] : value;
   }
 
   private static String expected(@Nullable Class<?> type) {
