@@ -77,10 +77,10 @@ class ReviewTest {
             "kafka.settings[log.retention.ms] none → 5",
             "kafka.settings[ssl.key.password] (hidden) → (hidden)",
             "kafka.topics[audit] is added");
-    assertThat(changes.ofPods(NodeRole.BROKER, "log.retention.ms"::equals))
+    assertThat(changes.ofPods(NodeRole.BROKER, "log.retention.ms"::equals, true))
         .hasSize(3)
         .contains("heap 320Mi → 400Mi");
-    assertThat(changes.ofPods(NodeRole.ZOOKEEPER, setting -> false)).isEmpty();
+    assertThat(changes.ofPods(NodeRole.ZOOKEEPER, setting -> false, true)).isEmpty();
   }
 
   @Test

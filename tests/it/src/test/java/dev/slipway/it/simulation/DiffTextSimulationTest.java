@@ -137,6 +137,21 @@ class DiffTextSimulationTest {
         .contains(text.substring(0, text.indexOf("\nKafka\n")));
   }
 
+  @Test
+  void namesNoListenerAsReasonOfRestartIfItOpensWhileBrokersRun() {
+    ClusterSpec deployed = Layout.ZOOKEEPER.spec(simulation.namespace);
+    target.deploy(deployed).close();
+    ClusterSpec exposed = cluster(deployed).expose(loadBalancerPerBroker()).build();
+
+    assertThat(text(exposed)).contains("+ listeners[external]").doesNotContain("Restart");
+    assertThat(
+            text(
+                cluster(exposed)
+                    .kafka(kafka -> kafka.resources(resources -> resources.heap("400Mi")))
+                    .build()))
+        .contains("+ listeners[external]", "Restart 3 brokers, one at a time: heap none → 400Mi\n");
+  }
+
   private ClusterSpec tutorial(int partitions, String retention) {
     return cluster(Layout.CLUSTER)
         .kraft()

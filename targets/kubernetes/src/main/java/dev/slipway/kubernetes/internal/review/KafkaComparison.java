@@ -181,7 +181,10 @@ final class KafkaComparison {
       options.ifPresent(
           changed ->
               lines.addAll(
-                  changed.ofPods(role, name -> dynamic.contains(name) || !hasSetting(role, name))));
+                  changed.ofPods(
+                      role,
+                      name -> dynamic.contains(name) || !hasSetting(role, name),
+                      listenersRestart())));
       if (role == NodeRole.BROKER) {
         untilRestart.forEach(
             (name, value) ->
@@ -214,6 +217,12 @@ final class KafkaComparison {
 
   private ClusterPlan plan() {
     return difference.rendered().plan();
+  }
+
+  /** Checks whether other listeners can restart the brokers. A mesh names ports in the pods. */
+  private boolean listenersRestart() {
+    return Stream.concat(deployed.stream(), Stream.of(goal))
+        .anyMatch(plan -> !plan.listenersChangeLive() || plan.mesh().isPresent());
   }
 
   private boolean hasSetting(NodeRole role, String name) {

@@ -235,14 +235,19 @@ public final class SpecChanges {
    *
    * @param needsNoRestart tests for the settings that these nodes change while they run, or don't
    *     have
+   * @param listenersRestart whether a change of the external listeners can restart the brokers
    */
-  public List<String> ofPods(NodeRole role, Predicate<String> needsNoRestart) {
+  public List<String> ofPods(
+      NodeRole role, Predicate<String> needsNoRestart, boolean listenersRestart) {
     Pattern ofOthers = Pattern.compile(String.join("|", withoutRestart(role)));
     String prefix =
         role == NodeRole.BROKER ? "^kafka\\.(resources\\.)?" : "^quorum\\.(resources\\.)?";
     List<String> reasons = new ArrayList<>();
     lines(
-            path -> !ofOthers.matcher(path).lookingAt() && canRestart(path, needsNoRestart),
+            path ->
+                !ofOthers.matcher(path).lookingAt()
+                    && (listenersRestart || !path.startsWith("listeners"))
+                    && canRestart(path, needsNoRestart),
             SpecChanges::line)
         .forEach(
             line ->
