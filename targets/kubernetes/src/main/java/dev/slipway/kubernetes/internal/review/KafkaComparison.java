@@ -219,7 +219,10 @@ final class KafkaComparison {
     return difference.rendered().plan();
   }
 
-  /** Checks whether other listeners can restart the brokers. A mesh names ports in the pods. */
+  /**
+   * Checks whether a change of the external listeners can restart the brokers. In a mesh it always
+   * can, since the annotations of the pods may list the listeners' ports.
+   */
   private boolean listenersRestart() {
     return Stream.concat(deployed.stream(), Stream.of(goal))
         .anyMatch(plan -> !plan.listenersChangeLive() || plan.mesh().isPresent());
