@@ -4,15 +4,23 @@ import java.time.Duration;
 
 /** Measures a duration, such as for a report. A limit is a {@link Deadline}. */
 public final class Stopwatch {
-  private final long begin = Clock.system().nanos();
+  private final Clock clock;
+  private final long begin;
 
-  private Stopwatch() {}
+  private Stopwatch(Clock clock) {
+    this.clock = clock;
+    this.begin = clock.nanos();
+  }
 
   public static Stopwatch start() {
-    return new Stopwatch();
+    return start(Clock.system());
+  }
+
+  public static Stopwatch start(Clock clock) {
+    return new Stopwatch(clock);
   }
 
   public Duration elapsed() {
-    return Duration.ofNanos(Clock.system().nanos() - begin);
+    return Duration.ofNanos(clock.nanos() - begin);
   }
 }

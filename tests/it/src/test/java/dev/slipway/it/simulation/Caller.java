@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -106,7 +107,7 @@ final class Caller {
             .build();
     this.options =
         TargetOptions.of(client, Timeout.adaptive(limit))
-            .simulating(new ModelNodes(simulation, this));
+            .simulating(new ModelNodes(simulation, this), Clock.system());
     this.target = ModelAdmin.create(KubernetesTarget.class, options);
   }
 

@@ -12,6 +12,7 @@ import static dev.slipway.kubernetes.internal.session.LeaseFields.now;
 import static dev.slipway.kubernetes.internal.session.LeaseFields.split;
 
 import dev.slipway.core.internal.thread.DaemonThreads;
+import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
@@ -70,6 +71,7 @@ public final class ClusterLease implements AutoCloseable {
   private final String namespace;
   private final String purpose;
   private final LeaseRenewals renewals;
+  private final Clock clock;
   private final String identity =
       System.getProperty("user.name")
           + "@"
@@ -84,7 +86,7 @@ public final class ClusterLease implements AutoCloseable {
   /** A marker that a request to take the Lease has failed, but may have had its effect. */
   private boolean mayBeHeld;
 
-  private Stopwatch sinceRenewal = Stopwatch.start();
+  private volatile Stopwatch sinceRenewal;
   private final Set<String> completed = new LinkedHashSet<>();
   private volatile @Nullable Lease held;
   private volatile @Nullable String lost;
@@ -102,9 +104,12 @@ public final class ClusterLease implements AutoCloseable {
       String cluster,
       String namespace,
       String purpose,
-      LeaseRenewals renewals) {
+      LeaseRenewals renewals,
+      Clock clock) {
     this.client = client;
     this.renewals = renewals;
+    this.clock = clock;
+    this.sinceRenewal = Stopwatch.start(clock);
     this.cluster = cluster;
     this.namespace = namespace;
     this.purpose = purpose;
@@ -262,7 +267,7 @@ public final class ClusterLease implements AutoCloseable {
     if (other(there).isPresent()) {
       return false;
     }
-    Stopwatch sinceRequest = Stopwatch.start();
+    Stopwatch sinceRequest = Stopwatch.start(clock);
     String left = annotation(there, STEPS);
     if (steps.isEmpty()) {
       steps = left;
@@ -341,7 +346,7 @@ public final class ClusterLease implements AutoCloseable {
     if (own == null) {
       return Optional.empty();
     }
-    Stopwatch sinceRequest = Stopwatch.start();
+    Stopwatch sinceRequest = Stopwatch.start(clock);
     try {
       held =
           client

@@ -137,7 +137,12 @@ public final class TargetContext {
 
   public ClusterLease lease(ClusterRef of, String purpose) {
     return new ClusterLease(
-        client(), of.name(), of.namespace(), purpose, options.cache().renewals(of));
+        client(),
+        of.name(),
+        of.namespace(),
+        purpose,
+        options.cache().renewals(of),
+        options.clock());
   }
 
   public AnnotationCache annotationCache() {

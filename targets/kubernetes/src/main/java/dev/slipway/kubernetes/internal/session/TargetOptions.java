@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.internal.library.Fabric8Versions;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
  * @param transition the settings for changes of a running cluster
  * @param nodes the receiver of the requests to nodes; empty for the nodes in the pods
  * @param timeout the time after which a call returns; empty if it waits for its end
+ * @param clock the clock that measures the time since the Lease was renewed
  */
 public record TargetOptions(
     KubernetesClient client,
@@ -32,6 +34,7 @@ public record TargetOptions(
     RolloutOptions transition,
     Optional<NodeRequests> nodes,
     Optional<Duration> timeout,
+    Clock clock,
     TargetCache cache) {
   /** Creates options with default values for everything else. */
   public static TargetOptions of(
@@ -47,6 +50,7 @@ public record TargetOptions(
         RolloutOptions.PLAIN,
         Optional.empty(),
         Optional.empty(),
+        Clock.system(),
         new TargetCache());
   }
 
@@ -62,6 +66,7 @@ public record TargetOptions(
         transition,
         nodes,
         timeout,
+        clock,
         cache);
   }
 
@@ -77,41 +82,42 @@ public record TargetOptions(
         transition,
         nodes,
         Optional.of(other),
+        clock,
         cache);
   }
 
   /** Returns a copy with other patches. */
   public TargetOptions patched(Patches others) {
     return new TargetOptions(
-        client, limit, others, force, progress, platform, transition, nodes, timeout, cache);
+        client, limit, others, force, progress, platform, transition, nodes, timeout, clock, cache);
   }
 
   /** Returns a copy that overwrites fields of other field managers. */
   public TargetOptions withForcedConflicts() {
     return new TargetOptions(
-        client, limit, patches, true, progress, platform, transition, nodes, timeout, cache);
+        client, limit, patches, true, progress, platform, transition, nodes, timeout, clock, cache);
   }
 
   /** Returns a copy with another progress listener. */
   public TargetOptions reportingTo(Consumer<? super Progress> other) {
     return new TargetOptions(
-        client, limit, patches, force, other, platform, transition, nodes, timeout, cache);
+        client, limit, patches, force, other, platform, transition, nodes, timeout, clock, cache);
   }
 
   /** Returns a copy with other settings for the Kubernetes cluster. */
   public TargetOptions with(PlatformOptions other) {
     return new TargetOptions(
-        client, limit, patches, force, progress, other, transition, nodes, timeout, cache);
+        client, limit, patches, force, progress, other, transition, nodes, timeout, clock, cache);
   }
 
   /** Returns a copy with other settings for changes of a running cluster. */
   public TargetOptions with(RolloutOptions other) {
     return new TargetOptions(
-        client, limit, patches, force, progress, platform, other, nodes, timeout, cache);
+        client, limit, patches, force, progress, platform, other, nodes, timeout, clock, cache);
   }
 
-  /** Returns a copy whose requests to nodes go to a model. */
-  public TargetOptions simulating(NodeRequests model) {
+  /** Returns a copy whose requests to nodes go to a model, and whose process can be paused. */
+  public TargetOptions simulating(NodeRequests model, Clock simulated) {
     return new TargetOptions(
         client,
         limit,
@@ -122,6 +128,7 @@ public record TargetOptions(
         transition,
         Optional.of(model),
         timeout,
+        simulated,
         cache);
   }
 

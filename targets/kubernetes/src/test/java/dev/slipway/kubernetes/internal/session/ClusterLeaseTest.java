@@ -4,6 +4,7 @@ import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -28,7 +29,8 @@ class ClusterLeaseTest {
   @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
 
   private static ClusterLease lease(String cluster, String purpose) {
-    return new ClusterLease(API.client(), cluster, "default", purpose, new LeaseRenewals());
+    return new ClusterLease(
+        API.client(), cluster, "default", purpose, new LeaseRenewals(), Clock.system());
   }
 
   private static ProgressTracker shortTracker() {
