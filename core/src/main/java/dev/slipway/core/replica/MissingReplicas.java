@@ -1,12 +1,12 @@
 package dev.slipway.core.replica;
 
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeConfig;
 import dev.slipway.core.plan.TopicPlan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -136,7 +136,6 @@ public final class MissingReplicas {
    * Returns the value of a broker setting; 0 if it is missing, or if only brokers can resolve it.
    */
   private int number(String setting) {
-    Optional<String> value = settings.value(setting).map(String::strip);
-    return value.filter(it -> it.matches("\\d{1,4}")).map(Integer::valueOf).orElse(0);
+    return settings.value(setting).flatMap(SettingValues::count).orElse(0);
   }
 }

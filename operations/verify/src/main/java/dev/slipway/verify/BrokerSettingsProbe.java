@@ -131,7 +131,7 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
               brokers
                   .computeIfAbsent(
                       Optional.ofNullable(settings.get(name))
-                          .map(SettingInForce::value)
+                          .map(used -> SettingValues.canonical(name, used.value()))
                           .orElse("not set"),
                       first -> new ArrayList<>())
                   .add(id);
@@ -165,7 +165,7 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
           .filter(
               used ->
                   planned
-                      .map(value -> !SettingValues.areSame(value, used.value()))
+                      .map(value -> !SettingValues.areSame(name, value, used.value()))
                       .orElseGet(() -> !isDefault(name, used.value())))
           .forEach(used -> others.add(name + "=" + used.value()));
     }
@@ -180,7 +180,7 @@ record BrokerSettingsProbe(ClusterPlan plan, Door door, KafkaRequests kafka, Que
     return SettingsCatalog.kafkaBroker(plan.spec().kafka().version())
         .find(name)
         .flatMap(Setting::defaultValue)
-        .filter(known -> SettingValues.areSame(known, value))
+        .filter(known -> SettingValues.areSame(name, known, value))
         .isPresent();
   }
 

@@ -84,7 +84,7 @@ record KeptData(ClusterSpec spec, DataFolder files) implements ClusterData {
             .filter(setting -> setting.key().equals("min.insync.replicas"))
             // References to configuration providers are resolved only by the brokers, and only in
             // their files.
-            .filter(setting -> setting.value().matches("\\s*[1-9]\\d{0,8}\\s*"))
+            .filter(setting -> setting.value().matches("\\s*\\+?0*[1-9]\\d{0,8}\\s*"))
             .findFirst();
   }
 }

@@ -80,12 +80,15 @@ public record TopicState(
       after.put(Subject.Topic.REPLICAS, topic.replicas());
     }
     Subject subject = new Subject.Topic(topic.name());
-    List<Delta> deltas = new ArrayList<>(Delta.between(subject, before, after));
+    List<Delta> deltas = new ArrayList<>(SettingValues.deltas(subject, before, after));
     // An inherited value would change with the default of the brokers.
     new TreeMap<>(topic.settings())
         .forEach(
             (name, value) -> {
-              if (!own.contains(name) && value.equals(settings.get(name))) {
+              String present = settings.get(name);
+              if (!own.contains(name)
+                  && present != null
+                  && SettingValues.areSame(name, value, present)) {
                 deltas.add(Delta.of(subject, name, value, value));
               }
             });

@@ -24,4 +24,30 @@ class TopicDefaultsTest {
                 "retention.ms", Map.of("log.retention.ms", "5", "log.retention.minutes", "1")))
         .contains("5");
   }
+
+  @Test
+  void inheritsCanonicalValue() {
+    TopicDefaults defaults = new TopicDefaults("4.3.1");
+
+    assertThat(defaults.inherited("retention.ms", Map.of("log.retention.hours", "+02")))
+        .contains("7200000");
+    assertThat(defaults.inherited("retention.ms", Map.of("log.retention.hours", "-5")))
+        .contains("-1");
+    assertThat(defaults.inherited("local.retention.ms", Map.of("log.local.retention.ms", "-2")))
+        .contains("-2");
+    assertThat(
+            defaults.inherited("cleanup.policy", Map.of("log.cleanup.policy", "delete, compact")))
+        .contains("compact,delete");
+  }
+
+  @Test
+  void findsDurationByAnyUnit() {
+    TopicDefaults defaults = new TopicDefaults("3.9.2");
+    Map<String, String> broker = Map.of("log.retention.minutes", "2", "log.roll.hours", "1");
+
+    assertThat(defaults.duration("log.retention.hours", broker)).contains("120000");
+    assertThat(defaults.duration("log.roll.ms", broker)).contains("3600000");
+    assertThat(defaults.duration("log.retention.ms", Map.of())).contains("604800000");
+    assertThat(defaults.duration("offsets.retention.minutes", broker)).isEmpty();
+  }
 }

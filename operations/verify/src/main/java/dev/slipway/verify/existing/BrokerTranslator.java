@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
@@ -168,7 +169,11 @@ final class BrokerTranslator {
             settings.put(key, entry.value());
           }
           if (configs.values().stream()
-              .anyMatch(other -> !value(other, key).equals(Optional.of(entry.value())))) {
+              .anyMatch(
+                  other ->
+                      value(other, key)
+                          .filter(value -> SettingValues.areSame(key, value, entry.value()))
+                          .isEmpty())) {
             omissions.add("settings differ between brokers, of which the first one counts", key);
           }
         }

@@ -1,5 +1,7 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.ClusterSpec;
@@ -12,6 +14,7 @@ import dev.slipway.core.model.QuotaSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.AclPlan;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the parts of two specifications that can be read from a running cluster. */
 final class SpecDifferences {
+  private static final String SETTING = "setting ";
+
   private SpecDifferences() {}
 
   /**
@@ -35,6 +40,10 @@ final class SpecDifferences {
     boolean hasOrigin = stored.origin().isPresent() || stored.security().isEmpty();
     Map<List<String>, String> before = facts(stored, stored.origin());
     Map<List<String>, String> now = facts(running, running.origin().filter(any -> hasOrigin));
+    for (String name : equalDurations(stored.kafka(), running.kafka())) {
+      before.remove(List.of(SETTING + name));
+      now.remove(List.of(SETTING + name));
+    }
     return Stream.concat(before.keySet().stream(), now.keySet().stream())
         .distinct()
         .filter(place -> !Objects.equals(before.get(place), now.get(place)))
@@ -50,6 +59,19 @@ final class SpecDifferences {
                         + ": "
                         + difference(before.get(place), now.get(place))))
         .sorted()
+        .toList();
+  }
+
+  /** Returns the settings that give the same duration in both, in whatever unit. */
+  private static List<String> equalDurations(KafkaSpec one, KafkaSpec other) {
+    TopicDefaults defaults = new TopicDefaults(other.version());
+    return Stream.concat(one.settings().keySet().stream(), other.settings().keySet().stream())
+        .filter(
+            name -> {
+              Optional<String> duration = defaults.duration(name, one.settings());
+              return duration.isPresent()
+                  && duration.equals(defaults.duration(name, other.settings()));
+            })
         .toList();
   }
 
@@ -78,9 +100,7 @@ final class SpecDifferences {
         spec.quorum() instanceof KraftSpec || spec.quorum() instanceof CombinedKraft
             ? "KRaft"
             : "ZooKeeper");
-    kafka
-        .settings()
-        .forEach((key, value) -> facts.put(List.of("setting " + key), Secrets.masked(key, value)));
+    kafka.settings().forEach((key, value) -> facts.put(List.of(SETTING + key), text(key, value)));
     for (TopicSpec topic : kafka.topics()) {
       String name = "topic " + topic.name();
       facts.put(List.of(name), "");
@@ -88,9 +108,7 @@ final class SpecDifferences {
       topic
           .replicas()
           .ifPresent(replicas -> facts.put(List.of(name, "replicas"), Integer.toString(replicas)));
-      topic
-          .settings()
-          .forEach((key, value) -> facts.put(List.of(name, key), Secrets.masked(key, value)));
+      topic.settings().forEach((key, value) -> facts.put(List.of(name, key), text(key, value)));
     }
     spec.security()
         .ifPresent(
@@ -114,10 +132,22 @@ final class SpecDifferences {
                         (limit, value) ->
                             facts.put(
                                 List.of("quota of " + new QuotaEntity(entity) + ", " + limit),
-                                value));
+                                number(value)));
               }
             });
     return facts;
+  }
+
+  private static String number(String quota) {
+    try {
+      return BigDecimal.valueOf(Double.parseDouble(quota)).stripTrailingZeros().toPlainString();
+    } catch (NumberFormatException e) {
+      return quota;
+    }
+  }
+
+  private static String text(String setting, String value) {
+    return Secrets.masked(setting, SettingValues.canonical(setting, value));
   }
 
   private static String text(AclPlan acl) {

@@ -4,6 +4,9 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.change.TopicDefaults;
+import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.TopicPlan;
@@ -18,9 +21,13 @@ import dev.slipway.testing.Clients;
 import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -77,6 +84,74 @@ class TopicChangesTest {
         .hasMessageContaining(
             "grown: 3 partitions (expected: at least the present 5, since Kafka can't remove"
                 + " partitions)");
+  }
+
+  @Test
+  void findsNoDifferenceInAnySpelling() throws Exception {
+    Map<String, String> created =
+        Map.of(
+            "cleanup.policy",
+            "compact, delete",
+            "min.cleanable.dirty.ratio",
+            "0.10",
+            "retention.ms",
+            "+60000",
+            "segment.ms",
+            "0070000",
+            "preallocate",
+            "FALSE",
+            "compression.type",
+            " zstd ",
+            "leader.replication.throttled.replicas",
+            " ");
+    Map<String, String> respelled = new HashMap<>(created);
+    respelled.putAll(
+        Map.of("cleanup.policy", "delete,compact", "min.cleanable.dirty.ratio", "1e-1"));
+    Map<String, String> changed = new HashMap<>(created);
+    changed.put("min.cleanable.dirty.ratio", "0.20");
+
+    admin.ensureTopics(spelled(created), LIMIT);
+
+    Until.met(() -> admin.topicDifferences(spelled(created)).isEmpty());
+    assertThat(admin.topicDifferences(spelled(respelled))).isEmpty();
+    assertThat(admin.topicDifferences(spelled(changed)))
+        .containsExactly(Map.entry("spelled", "min.cleanable.dirty.ratio 0.1 → 0.20"));
+  }
+
+  private static List<TopicPlan> spelled(Map<String, String> settings) {
+    return List.of(new TopicPlan("spelled", 1, 1, true, settings));
+  }
+
+  @Test
+  void readsDynamicDefaultThatTopicOverrides() throws Exception {
+    String name = "delete.retention.ms";
+    String ofBrokers = "log.cleaner.delete.retention.ms";
+    Map<String, Set<String>> read =
+        Map.of("overriding", Set.of(name, TopicDefaults.DYNAMIC + name));
+    Supplier<Map<String, String>> settings =
+        () ->
+            admin.topics(read).values().stream()
+                .findFirst()
+                .map(TopicState::settings)
+                .orElse(Map.of());
+    admin.ensureTopics(
+        List.of(new TopicPlan("overriding", 1, 1, true, Map.of(name, "9000"))), LIMIT);
+    Until.met(() -> settings.get().equals(Map.of(name, "9000")));
+
+    admin.changeAll(Map.of(ofBrokers, Optional.of("+05000")), LIMIT);
+
+    try {
+      Until.met(
+          () ->
+              settings.get().equals(Map.of(name, "9000", TopicDefaults.DYNAMIC + name, "+05000")));
+      Until.met(
+          () ->
+              admin.settings(List.of(ofBrokers), List.of(0)).values().stream()
+                  .flatMap(broker -> broker.values().stream())
+                  .anyMatch(used -> SettingValues.areSame(ofBrokers, "+05000", used.value())));
+    } finally {
+      admin.changeAll(Map.of(ofBrokers, Optional.empty()), LIMIT);
+    }
   }
 
   private static TopicPlan topic(String name, int partitions, int replicas) {

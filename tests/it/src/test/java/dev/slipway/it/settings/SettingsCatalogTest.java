@@ -3,15 +3,19 @@ package dev.slipway.it.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.settings.SettingsCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import kafka.server.KafkaConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
@@ -28,6 +32,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SettingsCatalogTest {
   private static final Path FILES =
       Path.of("../../core/src/main/resources/dev/slipway/core/settings");
+
+  /** The strings that Kafka splits or reads in any case after {@link ConfigDef} has parsed them. */
+  private static final Pattern PARSED_FURTHER =
+      Pattern.compile(
+          "(advertised\\.|early\\.start\\.)?listeners|controller\\.listener\\.names|log\\.dirs?|group\\.consumer\\.migration\\.policy");
 
   private static final List<String> VALUES =
       List.of(
@@ -125,6 +134,42 @@ class SettingsCatalogTest {
   void acceptsValuesThatKafkaAccepts() {
     checkKafkaValues(SettingsCatalog.kafkaBroker(), KafkaConfig.configDef().configKeys());
     checkKafkaValues(SettingsCatalog.kafkaTopic(), LogConfig.configKeys());
+  }
+
+  @Test
+  void comparesValuesAsKafkaParsesThem() {
+    Map<String, ConfigKey> keys = new TreeMap<>(KafkaConfig.configDef().configKeys());
+    keys.putAll(LogConfig.configKeys());
+    List<String> spellings = new ArrayList<>(VALUES);
+    spellings.addAll(
+        List.of("007", " 7 ", "-0", "0.10", "1e-1", ".1f", "False", "false", "a b", "ab", "ABC"));
+    int respelled = 0;
+    for (ConfigKey key : keys.values()) {
+      Map<String, String> reported = new TreeMap<>();
+      spellings.stream()
+          .filter(value -> key.type != ConfigDef.Type.PASSWORD && accepts(key, value))
+          .forEach(
+              value ->
+                  reported.put(
+                      value,
+                      ConfigDef.convertToString(
+                          ConfigDef.parseType(key.name, value, key.type), key.type)));
+      Map<String, String> byCanonical = new TreeMap<>();
+      for (Map.Entry<String, String> value : reported.entrySet()) {
+        assertThat(SettingValues.areSame(key.name, value.getKey(), value.getValue()))
+            .as("Kafka reports %s='%s' as '%s'", key.name, value.getKey(), value.getValue())
+            .isTrue();
+        respelled += value.getKey().equals(value.getValue()) ? 0 : 1;
+        if (!PARSED_FURTHER.matcher(key.name).matches()) {
+          assertThat(
+                  byCanonical.computeIfAbsent(
+                      SettingValues.canonical(key.name, value.getKey()), first -> value.getValue()))
+              .as("%s='%s' is taken for another value", key.name, value.getKey())
+              .isEqualTo(value.getValue());
+        }
+      }
+    }
+    assertThat(respelled).isGreaterThan(500);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.plan.TopicPlan;
@@ -24,6 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -36,6 +40,11 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * updates settings. Replicas are removed only if the plan has fewer; nothing else is removed.
  */
 final class TopicSynchronizer {
+  private static final Set<ConfigEntry.ConfigSource> DYNAMIC_SOURCES =
+      Set.of(
+          ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG,
+          ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+
   private final KafkaRequests kafka;
   private final TopicReader reader;
   private final ReplicaAdmin replicas;
@@ -62,6 +71,9 @@ final class TopicSynchronizer {
             .map(TopicDescription::name)
             .filter(topic -> !names.getOrDefault(topic, Set.of()).isEmpty())
             .toList(),
+        names.values().stream()
+            .flatMap(Set::stream)
+            .anyMatch(name -> name.startsWith(TopicDefaults.DYNAMIC)),
         (topic, response) ->
             response
                 .unless(UnknownTopicOrPartitionException.class)
@@ -70,8 +82,7 @@ final class TopicSynchronizer {
                         settings.put(
                             topic,
                             names.getOrDefault(topic, Set.of()).stream()
-                                .map(config::get)
-                                .filter(entry -> entry != null && entry.value() != null)
+                                .flatMap(name -> entry(config, name).stream())
                                 .toList())));
     Map<String, TopicState> states = new TreeMap<>();
     for (TopicDescription topic : existing) {
@@ -90,6 +101,18 @@ final class TopicSynchronizer {
                   .collect(Collectors.toSet())));
     }
     return states;
+  }
+
+  /** Returns a setting of a topic, or the dynamic value of the brokers that it overrides. */
+  private static Optional<ConfigEntry> entry(Config config, String name) {
+    if (!name.startsWith(TopicDefaults.DYNAMIC)) {
+      return Optional.ofNullable(config.get(name)).filter(entry -> entry.value() != null);
+    }
+    return Stream.ofNullable(config.get(name.substring(TopicDefaults.DYNAMIC.length())))
+        .flatMap(entry -> entry.synonyms().stream())
+        .filter(synonym -> synonym.value() != null && DYNAMIC_SOURCES.contains(synonym.source()))
+        .findFirst()
+        .map(synonym -> new ConfigEntry(name, synonym.value()));
   }
 
   /** Makes all changes that are possible, and then throws the problems of the others. */
@@ -195,7 +218,8 @@ final class TopicSynchronizer {
                           ConfigEntry present = response.get().get(name);
                           if (present == null
                               || !TopicReader.isOwn(present)
-                              || !value.equals(present.value())) {
+                              || present.value() == null
+                              || !SettingValues.areSame(name, value, present.value())) {
                             changes
                                 .computeIfAbsent(topic, first -> new TreeMap<>())
                                 .put(name, Optional.of(value));

@@ -15,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -54,7 +55,15 @@ public record TopicReader(KafkaRequests kafka) {
 
   /** Sends one request for the settings of all these topics, and doesn't wait. */
   public DescribeConfigsResult requestSettings(Collection<String> topics) {
-    return kafka.admin().describeConfigs(topics.stream().map(TopicReader::resource).toList());
+    return requestSettings(topics, false);
+  }
+
+  private DescribeConfigsResult requestSettings(Collection<String> topics, boolean withSynonyms) {
+    return kafka
+        .admin()
+        .describeConfigs(
+            topics.stream().map(TopicReader::resource).toList(),
+            new DescribeConfigsOptions().includeSynonyms(withSynonyms));
   }
 
   /** Lists all topics, including internal ones, in the order of their names. */
@@ -126,10 +135,22 @@ public record TopicReader(KafkaRequests kafka) {
    * Passes the response with the settings of each topic to an action, so that few are in memory.
    */
   public void settings(Collection<String> topics, BiConsumer<String, Response<Config>> action) {
+    settings(topics, false, action);
+  }
+
+  /**
+   * Passes the response with the settings of each topic to an action.
+   *
+   * @param withSynonyms whether each setting lists the values of the brokers that it overrides
+   */
+  public void settings(
+      Collection<String> topics,
+      boolean withSynonyms,
+      BiConsumer<String, Response<Config>> action) {
     kafka.forEachResponse(
         Batches.of(topics, topic -> SETTINGS),
         TopicReader::resource,
-        batch -> requestSettings(batch).values(),
+        batch -> requestSettings(batch, withSynonyms).values(),
         (topic, response) -> action.accept(topic.name(), response));
   }
 

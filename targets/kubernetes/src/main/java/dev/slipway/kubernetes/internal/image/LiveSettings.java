@@ -1,11 +1,9 @@
 package dev.slipway.kubernetes.internal.image;
 
-import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -67,10 +65,16 @@ public final class LiveSettings {
         .removeIf(
             setting ->
                 isHarmless(setting.getKey())
-                    || (THREADS.contains(setting.getKey())
-                        && SettingValues.limit(Optional.of(setting.getValue()), Long.MAX_VALUE)
-                            <= MAX_THREADS));
+                    || (THREADS.contains(setting.getKey()) && areFewThreads(setting.getValue())));
     return others;
+  }
+
+  /**
+   * Checks for plain digits up to the maximum. The result is part of the pods' digest, so accepting
+   * another spelling, such as {@code +8}, would restart the pods that have it.
+   */
+  private static boolean areFewThreads(String value) {
+    return value.strip().matches("\\d{1,18}") && Long.parseLong(value.strip()) <= MAX_THREADS;
   }
 
   /** Checks whether no value of a setting can harm a JVM. */

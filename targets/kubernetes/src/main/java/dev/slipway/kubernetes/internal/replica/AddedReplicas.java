@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.text.Quantities;
@@ -184,12 +185,6 @@ public record AddedReplicas(
 
   /** Returns the planned value; empty if it is a reference that only brokers resolve. */
   private static Optional<Integer> minimum(ClusterPlan plan) {
-    return plan.brokers()
-        .get(0)
-        .config()
-        .value(MINIMUM)
-        .map(String::strip)
-        .filter(value -> value.matches("\\d{1,4}"))
-        .map(Integer::valueOf);
+    return plan.brokers().get(0).config().value(MINIMUM).flatMap(SettingValues::count);
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.user.SharedPermissions;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 
 /** Compares two plans, for what can't be read from a running cluster. */
 public final class PlannedChanges {
+  private static final String MINIMUM = "min.insync.replicas";
+
   private PlannedChanges() {}
 
   /** Returns the changes of topics, settings and ACLs. */
@@ -60,18 +62,25 @@ public final class PlannedChanges {
     Map<String, String> planned = deployed.brokers().get(0).config().values();
     // Defaults that only follow the number of brokers are left out.
     Set<String> names = new HashSet<>(inForce.keySet());
-    names.removeIf(name -> Objects.equals(inForce.get(name), planned.get(name)));
+    inForce.forEach(
+        (name, value) -> {
+          if (planned.containsKey(name) && SettingValues.areSame(name, value, planned.get(name))) {
+            names.remove(name);
+          }
+        });
     names.addAll(deployed.spec().kafka().settings().keySet());
     names.addAll(next.spec().kafka().settings().keySet());
     Map<String, String> before = new HashMap<>(planned);
     before.putAll(inForce);
     List<Delta> deltas =
         new ArrayList<>(
-            Delta.between(new Subject.Settings(), before, next.brokers().get(0).config().values()));
+            SettingValues.deltas(
+                new Subject.Settings(), before, next.brokers().get(0).config().values()));
     deltas.removeIf(delta -> !names.contains(delta.path()));
     if (deployed.spec().quorum() instanceof NodeSpec former
         && next.spec().quorum() instanceof NodeSpec quorum) {
-      deltas.addAll(Delta.between(new Subject.Settings(), former.settings(), quorum.settings()));
+      deltas.addAll(
+          SettingValues.deltas(new Subject.Settings(), former.settings(), quorum.settings()));
     }
     return deltas;
   }
@@ -134,7 +143,9 @@ public final class PlannedChanges {
               .get(0)
               .config()
               .value(setting)
-              .filter(value -> former.isPresent() && !former.get().equals(value))
+              .filter(
+                  value ->
+                      former.isPresent() && !SettingValues.areSame(setting, former.get(), value))
               .ifPresent(
                   value ->
                       changes.put(
@@ -152,6 +163,10 @@ public final class PlannedChanges {
   }
 
   private static Optional<String> minimum(ClusterPlan plan) {
-    return plan.brokers().get(0).config().value("min.insync.replicas");
+    return plan.brokers()
+        .get(0)
+        .config()
+        .value(MINIMUM)
+        .map(value -> SettingValues.canonical(MINIMUM, value));
   }
 }

@@ -155,7 +155,8 @@ public final class DynamicBrokerConfigs {
                   broker.forEach(
                       (name, used) -> {
                         String wanted = files.getOrDefault(name, "");
-                        if (!isInForce(wanted, used) && startedWith(Map.of(name, wanted), broker)) {
+                        if (!isInForce(name, wanted, used)
+                            && startedWith(Map.of(name, wanted), broker)) {
                           values.put(name, used.value());
                         }
                       }));
@@ -189,7 +190,7 @@ public final class DynamicBrokerConfigs {
     for (Map<String, SettingInForce> broker : admin.settings(files.keySet(), running()).values()) {
       files.forEach(
           (name, wanted) -> {
-            if (!isInForce(wanted, broker.get(name))) {
+            if (!isInForce(name, wanted, broker.get(name))) {
               others.putIfAbsent(
                   name,
                   Optional.ofNullable(broker.get(name)).map(SettingInForce::value).orElse("none"));
@@ -229,7 +230,10 @@ public final class DynamicBrokerConfigs {
         .removeIf(
             wanted ->
                 inForce.values().stream()
-                    .allMatch(broker -> isInForce(wanted.getValue(), broker.get(wanted.getKey()))));
+                    .allMatch(
+                        broker ->
+                            isInForce(
+                                wanted.getKey(), wanted.getValue(), broker.get(wanted.getKey()))));
     return differing;
   }
 
@@ -317,7 +321,9 @@ public final class DynamicBrokerConfigs {
 
   private static boolean isInForce(Map<String, String> wanted, Map<String, SettingInForce> there) {
     return wanted.entrySet().stream()
-        .allMatch(setting -> isInForce(setting.getValue(), there.get(setting.getKey())));
+        .allMatch(
+            setting ->
+                isInForce(setting.getKey(), setting.getValue(), there.get(setting.getKey())));
   }
 
   /**
@@ -338,8 +344,8 @@ public final class DynamicBrokerConfigs {
     return brokers.isEmpty() ? brokers : Stream.concat(controllers, brokers.stream()).toList();
   }
 
-  private static boolean isInForce(String wanted, @Nullable SettingInForce there) {
-    return there != null && (there.changed() || SettingValues.areSame(wanted, there.value()));
+  private static boolean isInForce(String name, String wanted, @Nullable SettingInForce there) {
+    return there != null && (there.changed() || SettingValues.areSame(name, wanted, there.value()));
   }
 
   private static boolean startedWith(
@@ -349,7 +355,9 @@ public final class DynamicBrokerConfigs {
             setting ->
                 Optional.ofNullable(inForce.get(setting.getKey()))
                     .flatMap(SettingInForce::inFile)
-                    .filter(inFile -> SettingValues.areSame(setting.getValue(), inFile))
+                    .filter(
+                        inFile ->
+                            SettingValues.areSame(setting.getKey(), setting.getValue(), inFile))
                     .isPresent());
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
@@ -117,11 +118,8 @@ public record EarlyChanges(
 
   private static boolean mayRaiseMinimum(Delta delta) {
     return delta.path().equals(MINIMUM)
-        && number(delta.after()).orElse(Integer.MAX_VALUE) > number(delta.before()).orElse(0);
-  }
-
-  private static Optional<Integer> number(Optional<String> value) {
-    return value.map(String::strip).filter(text -> text.matches("\\d{1,4}")).map(Integer::valueOf);
+        && SettingValues.limit(delta.after(), Long.MAX_VALUE)
+            > SettingValues.limit(delta.before(), 0);
   }
 
   /** Returns the limit of a change. The rest of the deployment may be what repairs the cluster. */

@@ -110,9 +110,9 @@ public final class PlannedSettings {
 
   private boolean differs(String name, String wanted, SettingInForce used) {
     return SettingValues.isLiteral(wanted)
-        && used.inFile().filter(value -> SettingValues.areSame(wanted, value)).isEmpty()
+        && used.inFile().filter(value -> SettingValues.areSame(name, wanted, value)).isEmpty()
         && !(dynamic.containsKey(name)
-            && (used.changed() || SettingValues.areSame(wanted, used.value())));
+            && (used.changed() || SettingValues.areSame(name, wanted, used.value())));
   }
 
   /** Returns the settings that come from the files, and not from the command of a container. */

@@ -103,7 +103,9 @@ public final class TopicProtection {
   private Map<String, Optional<String>> values(TopicPlan topic, TopicState state) {
     boolean getsPolicy =
         !SettingValues.areSame(
-            topic.settings().getOrDefault(POLICY, ""), state.settings().getOrDefault(POLICY, ""));
+            POLICY,
+            topic.settings().getOrDefault(POLICY, ""),
+            state.settings().getOrDefault(POLICY, ""));
     Map<String, Optional<String>> values = new TreeMap<>();
     state
         .settings()
@@ -116,7 +118,7 @@ public final class TopicProtection {
                   && (getsPolicy || topic.settings().containsKey(name))
                   && (changes(name)
                       || !SettingValues.areSame(
-                          defaults.inherited(name, after).orElse(present), present))) {
+                          name, defaults.inherited(name, after).orElse(present), present))) {
                 values.put(name, Optional.of(present));
               }
             });
@@ -144,7 +146,7 @@ public final class TopicProtection {
                         ? isHigher(planned, next) && (falls(name) || changes(POLICY))
                         : name.equals(POLICY)
                             && (changes(name) || RETENTIONS.stream().anyMatch(this::falls))
-                            && !SettingValues.areSame(planned, next);
+                            && !SettingValues.areSame(name, planned, next);
                 if (deletesMore
                     && !had.getOrDefault(topic.name(), Map.of()).containsKey(name)
                     && !notDeleted.contains(topic.name() + "/" + name)) {

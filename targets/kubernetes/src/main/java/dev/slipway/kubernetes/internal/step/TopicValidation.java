@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.TopicSpec;
@@ -42,11 +43,11 @@ public final class TopicValidation {
         DeployedSpec.owner(running.name(), difference.observed().all(ConfigMap.class))
             .filter(state -> !AnnotationKey.UNFINISHED.of(state).isEmpty())
             .isPresent();
-    return running
-            .spec()
-            .kafka()
-            .settings()
-            .equals(difference.rendered().plan().spec().kafka().settings())
+    return SettingValues.deltas(
+                new Subject.Settings(),
+                running.spec().kafka().settings(),
+                difference.rendered().plan().spec().kafka().settings())
+            .isEmpty()
         && !difference.changesImage()
         && (!isUnfinished || difference.outdated().isEmpty());
   }

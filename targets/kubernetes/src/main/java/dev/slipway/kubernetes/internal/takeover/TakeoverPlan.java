@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
@@ -183,7 +184,11 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
                   + ShortList.of(single, MAX_NAMES)));
     }
     if (plan().brokers().size() > 1
-        && "1".equals(spec.kafka().settings().get("offsets.topic.replication.factor"))) {
+        && SettingValues.limit(
+                Optional.ofNullable(
+                    spec.kafka().settings().get("offsets.topic.replication.factor")),
+                0)
+            == 1) {
       risks.add(
           new Risk(
               Risk.Kind.INTERRUPTS_CLIENTS,
