@@ -560,7 +560,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @CheckReturnValue
   public Changes deletion() {
-    return read(() -> new Deletion(target, access.plan(), false).changes());
+    return read(() -> new Deletion(target, access.plan(), false).changes()).toChanges();
   }
 
   /**
@@ -570,7 +570,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @CheckReturnValue
   public Changes deletionWithVolumes() {
-    return read(() -> new Deletion(target, access.plan(), true).changes());
+    return read(() -> new Deletion(target, access.plan(), true).changes()).toChanges();
   }
 
   @Override

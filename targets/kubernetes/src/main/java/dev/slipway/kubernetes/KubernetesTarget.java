@@ -401,7 +401,8 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
       Risk.Kind... acceptedRisks) {
     Set<Risk.Kind> accepted = Set.copyOf(List.of(acceptedRisks));
     return ClusterCall.run(
-        context(name, namespace), call -> ClusterUpdate.update(call, change, accepted));
+            context(name, namespace), call -> ClusterUpdate.update(call, change, accepted))
+        .toChanges();
   }
 
   /**
@@ -447,13 +448,14 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
   public Changes maintain(String name, String namespace) {
     TargetContext target = context(name, namespace);
     return ClusterCall.run(
-        target,
-        call ->
-            call.change(
-                ClusterCall.Kind.MAINTENANCE,
-                List.of(),
-                () -> Maintenance.run(target, () -> StoredState.read(target).plan()),
-                Optional::of));
+            target,
+            call ->
+                call.change(
+                    ClusterCall.Kind.MAINTENANCE,
+                    List.of(),
+                    () -> Maintenance.run(target, () -> StoredState.read(target).plan()),
+                    Optional::of))
+        .toChanges();
   }
 
   /**
@@ -496,7 +498,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
    */
   @CheckReturnValue
   public Changes diff(ClusterSpec spec) {
-    return ClusterCall.read(context(spec), target -> Review.diff(spec, target));
+    return ClusterCall.read(context(spec), target -> Review.diff(spec, target)).toChanges();
   }
 
   /**

@@ -158,7 +158,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
         context(spec),
         target -> {
           try (Deployer deployer = new Deployer(target, spec)) {
-            return deployer.diff();
+            return deployer.diff().toChanges();
           }
         });
   }

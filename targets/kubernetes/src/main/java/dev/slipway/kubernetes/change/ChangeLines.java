@@ -2,10 +2,12 @@ package dev.slipway.kubernetes.change;
 
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
-import java.util.HashSet;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeDetails;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,55 +17,66 @@ final class ChangeLines {
   private static final int MAX_SIMILAR = 5;
   private static final int MAX_WIDTH = 120;
 
-  private ChangeLines() {}
+  private boolean hasOmitted;
+
+  /** Checks whether the lines so far have left out changes or causes. */
+  boolean hasOmitted() {
+    return hasOmitted;
+  }
 
   /** Returns lines with the whole reasons. */
-  static Stream<String> withReasons(Stream<Change> changes) {
+  Stream<String> withReasons(Stream<ChangeLine> changes) {
     return lines(
         changes,
-        change ->
-            subject(change)
-                + (change.why().matches("it does(n't| not) exist") ? "" : ": " + change.why()));
+        line ->
+            heading(line)
+                + (line.action() == Action.CREATE && isOfMissingObject(line)
+                    ? ""
+                    : ": " + line.change().why()));
+  }
+
+  private static boolean isOfMissingObject(ChangeLine line) {
+    return line.details().has(ChangeReason.MISSING)
+        || line.details().has(ChangeReason.RESOURCE_MISSING);
   }
 
   /** Returns lines for Kubernetes objects, each with the first fields that change. */
-  static Stream<String> ofObjects(Stream<Change> changes) {
+  Stream<String> ofObjects(Stream<ChangeLine> changes) {
     return lines(
-        groups(
-                changes,
-                change -> change.action() == Action.PATCH ? change.why() : change.toString())
-            .flatMap(ChangeLines::merged),
-        change ->
-            isObvious(change)
-                ? subject(change)
-                : shortened(subject(change) + ": " + fields(change.why())));
+        groups(changes, line -> line.action() == Action.PATCH ? line.causes() : line.change())
+            .flatMap(this::merged),
+        line -> isObvious(line) ? heading(line) : withCauses(heading(line), line.causes()));
   }
 
   /** Returns one change in place of many equal patches, such as those of a label. */
-  private static Stream<Change> merged(List<Change> equal) {
-    Change first = equal.get(0);
-    return equal.size() > MAX_SIMILAR
-        ? Stream.of(
-            new Change(
-                first.action(), equal.size() + " objects (" + first.object() + ", …)", first.why()))
-        : equal.stream();
+  private Stream<ChangeLine> merged(List<ChangeLine> equal) {
+    if (equal.size() <= MAX_SIMILAR) {
+      return equal.stream();
+    }
+    hasOmitted = true;
+    ChangeLine first = equal.get(0);
+    String objects = equal.size() + " objects (" + first.change().object() + ", …)";
+    return Stream.of(
+        new ChangeLine(
+            first.step(),
+            new Change(first.action(), objects, first.change().why()),
+            new ChangeDetails(new ChangeSubject.Named("objects", objects), first.causes())));
   }
 
-  /**
-   * Checks whether the sign says enough. A consequence would follow the reason after a semicolon.
-   */
-  private static boolean isObvious(Change change) {
-    return (change.action() == Action.CREATE || change.action() == Action.REMOVE)
-        && !change.why().contains(";");
+  /** Checks whether the sign says enough. */
+  private static boolean isObvious(ChangeLine line) {
+    return (line.action() == Action.CREATE || line.action() == Action.REMOVE)
+        && !line.details().has(ChangeReason.DESCRIBED)
+        && line.causes().stream().noneMatch(Cause::isConsequence);
   }
 
-  private static Stream<String> lines(Stream<Change> changes, Function<Change, String> line) {
-    return groups(changes, change -> change.action() + change.object().replaceFirst("[ :].*", ""))
-        .flatMap(similar -> first(similar.stream().map(line).toList()));
+  private Stream<String> lines(Stream<ChangeLine> changes, Function<ChangeLine, String> text) {
+    return groups(changes, line -> List.of(line.action(), line.subject().group()))
+        .flatMap(similar -> first(similar, text));
   }
 
-  private static String subject(Change change) {
-    return switch (change.action()) {
+  private static String heading(ChangeLine line) {
+    return switch (line.action()) {
           case CREATE -> "+ ";
           case PATCH -> "~ ";
           case REMOVE -> "- ";
@@ -71,44 +84,46 @@ final class ChangeLines {
           case RESTART -> "restart ";
           case KEEP -> "keep ";
         }
-        + change.object();
+        + line.change().object();
   }
 
-  /** Leaves out values that are long or hidden, and the fields of an added element. */
-  private static String fields(String why) {
-    Set<String> seen = new HashSet<>();
-    return Stream.of(why.split(", ", -1))
-        .map(
-            field ->
-                field.replaceFirst(
-                    "^(\\S*(ports|env|volumes|volumeMounts)\\[[^]]*])\\S* (none|\\(hidden\\)) → .*",
-                    "$1 changes"))
-        .map(field -> field.replaceFirst("^(\\S+) \\S+ → \\S{50,}$", "$1 changes"))
-        // A single word is an item of a list, which both values may have.
-        .filter(field -> !field.contains(" ") || seen.add(field))
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Leaves out the fields that don't fit. The first field is always shown. */
-  private static String shortened(String line) {
-    int end = Math.max(line.lastIndexOf(", ", MAX_WIDTH), line.indexOf(", "));
-    return line.length() <= MAX_WIDTH || end < 0 ? line : line.substring(0, end) + ", …";
+  /** Appends the causes that fit into a line, at least one, and then the consequences. */
+  String withCauses(String heading, List<Cause> causes) {
+    List<String> texts =
+        causes.stream()
+            .filter(cause -> !cause.isConsequence())
+            .map(Cause::brief)
+            .distinct()
+            .toList();
+    StringBuilder line = new StringBuilder(heading);
+    for (int i = 0; i < texts.size(); i++) {
+      String next = (i == 0 ? ": " : ", ") + texts.get(i);
+      if (i > 0 && line.length() + next.length() > MAX_WIDTH) {
+        hasOmitted = true;
+        line.append(", …");
+        break;
+      }
+      line.append(next);
+    }
+    return line + Cause.consequences(causes);
   }
 
   /** Groups items by a key, in the order of the first item of each group. */
-  static <T> Stream<List<T>> groups(Stream<T> items, Function<T, String> key) {
+  static <T> Stream<List<T>> groups(Stream<T> items, Function<T, Object> key) {
     return items
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream();
   }
 
-  /** Returns the first lines and the number of the others, unless that saves no line. */
-  static Stream<String> first(List<String> lines) {
-    return lines.size() <= MAX_SIMILAR + 1
-        ? lines.stream()
-        : Stream.concat(
-            lines.stream().limit(MAX_SIMILAR),
-            Stream.of("  … and " + (lines.size() - MAX_SIMILAR) + " more"));
+  /** Returns the lines of the first items and the number of the others, unless that saves none. */
+  <T> Stream<String> first(List<T> items, Function<T, String> line) {
+    if (items.size() <= MAX_SIMILAR + 1) {
+      return items.stream().map(line);
+    }
+    hasOmitted = true;
+    return Stream.concat(
+        items.stream().limit(MAX_SIMILAR).map(line),
+        Stream.of("  … and " + (items.size() - MAX_SIMILAR) + " more"));
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.change;
 
 import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.detail.DetailedList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 public record Step(Kind kind, String subject, List<Change> changes) {
   /** Copies the list. */
   public Step {
-    changes = List.copyOf(changes);
+    changes = DetailedList.copyOf(changes);
   }
 
   /** Returns the action and its subject, such as {@code restart brokers}. */
@@ -31,7 +32,11 @@ public record Step(Kind kind, String subject, List<Change> changes) {
 
   /** Returns the effect on a running cluster. Only settings of brokers can cause a restart. */
   String effect() {
-    return kind == Kind.SETTINGS && subject.equals("topics") ? "restarts none" : kind.risk;
+    boolean isOfTopics =
+        kind == Kind.SETTINGS
+            && !changes.isEmpty()
+            && ChangeLine.of(this).stream().allMatch(line -> line.subject().isTopic());
+    return isOfTopics ? "restarts none" : kind.risk;
   }
 
   /** Returns the title with its risk, then a line for each change. */

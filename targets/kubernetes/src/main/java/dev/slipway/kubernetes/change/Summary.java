@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.change;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.slipway.kubernetes.internal.detail.DetailedList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,8 +46,8 @@ public record Summary(
 
   /** Copies the lists. */
   public Summary {
-    specification = List.copyOf(specification);
-    risks = List.copyOf(risks);
+    specification = DetailedList.copyOf(specification);
+    risks = DetailedList.copyOf(risks);
     notCompared = List.copyOf(notCompared);
     values = List.copyOf(values);
   }

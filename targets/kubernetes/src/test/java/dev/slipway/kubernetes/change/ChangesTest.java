@@ -9,7 +9,6 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ChangesTest {
@@ -81,12 +80,37 @@ class ChangesTest {
   }
 
   @Test
-  void keepsRepeatedItemsOfListValue() {
-    assertThat(
-            ChangeLines.ofObjects(
-                Stream.of(
-                    new Changes.Change(
-                        Changes.Action.PATCH, "ConfigMap a", "list a, b, c → a, b, d"))))
-        .containsExactly("~ ConfigMap a: list a, b, c → a, b, d");
+  void printsTextsOfUserAsTheyAre() {
+    Changes changes =
+        new Changes(
+            List.of(
+                new Step(
+                    Kind.OBJECTS,
+                    "",
+                    List.of(new Change(Action.PATCH, "ConfigMap a", "list a, b, c → a, b, d"))),
+                new Step(Kind.RESTART, "brokers", List.of(RESTART))),
+            new Summary(
+                List.of("labels.mode ambient → none"),
+                1,
+                List.of(new Risk(Risk.Kind.DELETES_DATA, "a: b")),
+                ""));
+
+    assertThat(changes)
+        .hasToString(
+            """
+            Risks
+              ! deletes data: a: b
+
+            Specification
+              labels.mode ambient → none
+
+            Restarts
+              Restart Pod b-0: it was created with another template or configuration
+
+            Kubernetes
+              ~ ConfigMap a: list a, b, c → a, b, d
+
+            Total: 0 to add, 1 to change, 0 to remove, 1 pod to restart, 1 risk.\
+            """);
   }
 }

@@ -21,7 +21,8 @@ import dev.slipway.exposure.PortForward;
 import dev.slipway.exposure.SharedNodePort;
 import dev.slipway.exposure.TlsPassthrough;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.internal.apply.DeltaTexts;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.review.DeltaRisks;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.mesh.osm.OpenServiceMesh;
@@ -172,7 +173,7 @@ class OptionRisksTest {
   void findsRiskOfSetting(
       String name, @Nullable String before, @Nullable String after, Risk.@Nullable Kind expected) {
     assertThat(DeltaRisks.of(List.of(Delta.of(new Subject.Topic("orders"), name, before, after))))
-        .extracting(Risk::kind)
+        .extracting(ChangeRisk::kind)
         .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
   }
 
@@ -185,7 +186,7 @@ class OptionRisksTest {
         "plugin.ssl.passphrase"
       })
   void masksSecretsOfPlugins(String name) {
-    assertThat(DeltaTexts.of(Delta.of(new Subject.Settings(), name, "one", "two")))
-        .isEqualTo(name + " (hidden) → (hidden)");
+    assertThat(ValueChange.of(Delta.of(new Subject.Settings(), name, "one", "two")))
+        .hasToString(name + " (hidden) → (hidden)");
   }
 }

@@ -9,11 +9,14 @@ import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.internal.apply.DeltaTexts;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.KafkaChanges;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.OptionChange;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.review.PlannedChanges;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecRisks;
@@ -50,7 +53,9 @@ class ReviewTest {
   }
 
   private static List<Risk> risks(ClusterSpec deployed, ClusterSpec next) {
-    return SpecRisks.of(plan(deployed), plan(next), SpecJson.create());
+    return SpecRisks.of(plan(deployed), plan(next), SpecJson.create()).stream()
+        .map(ChangeRisk::toRisk)
+        .toList();
   }
 
   @Test
@@ -70,22 +75,25 @@ class ReviewTest {
                 .build(),
             SpecJson.create());
 
-    assertThat(changes.lines())
+    assertThat(changes.changes().lines())
+        .map(OptionChange::text)
         .containsExactly(
             "kafka.pod.environment.KEY (hidden) → (hidden)",
             "kafka.resources.heap 320Mi → 400Mi",
-            "kafka.settings[log.retention.ms] none → 5",
+            "kafka.settings[log.retention.ms] (none) → 5",
             "kafka.settings[ssl.key.password] (hidden) → (hidden)",
             "kafka.topics[audit] is added");
-    assertThat(changes.ofPods(NodeRole.BROKER, "log.retention.ms"::equals, true))
-        .hasSize(3)
-        .contains("heap 320Mi → 400Mi");
-    assertThat(changes.ofPods(NodeRole.ZOOKEEPER, setting -> false, true)).isEmpty();
   }
 
   @Test
   void showsLongValuesFromWhereTheyDiffer() {
-    assertThat(JsonLeaves.change("x".repeat(500) + "a", "x".repeat(500) + "b", false))
+    assertThat(
+            ValueChange.of(
+                    ValueChange.Kind.FIELD,
+                    FieldPath.of("a"),
+                    "x".repeat(500) + "a",
+                    "x".repeat(500) + "b")
+                .values())
         .isEqualTo("…" + "x".repeat(20) + "a → …" + "x".repeat(20) + "b");
   }
 
@@ -95,8 +103,11 @@ class ReviewTest {
     ClusterPlan three = plan(cluster("shop").zookeeper(1).kafka(3).build());
 
     assertThat(PlannedChanges.ofAddedBrokers(one, three))
-        .containsEntry("__consumer_offsets", "replicas 1 → 3, if it exists")
-        .containsKeys(ClusterPlan.PROBE_TOPIC, "created by any client");
+        .map(ChangeItem::toString)
+        .contains(
+            "patch Topic __consumer_offsets: replicas 1 → 3, if it exists",
+            "patch Topic __slipway_probe: partitions 1 → 3, one for each broker",
+            "patch Topic created by any client: replicas 1 → 3, if it exists");
     assertThat(PlannedChanges.ofAddedBrokers(three, three)).isEmpty();
   }
 
@@ -171,7 +182,7 @@ class ReviewTest {
                 security -> security.user("billing", user -> user.produce("orders").consume("*")))
             .build();
 
-    assertThat(DeltaTexts.ofUsers(PlannedChanges.acls(Optional.of(plan(SECURED)), plan(next))))
+    assertThat(KafkaChanges.ofUsers(PlannedChanges.acls(Optional.of(plan(SECURED)), plan(next))))
         .extracting(Object::toString)
         .containsExactly(
             "create ACL of billing: allow READ on TOPIC *",

@@ -94,7 +94,7 @@ class LabelsSimulationTest {
                 assertThat(why)
                     .contains(
                         "label team a → b",
-                        "label cost none → 7",
+                        "label cost (none) → 7",
                         "label tier",
                         "annotation request 1 → 2"));
     deploy(base);

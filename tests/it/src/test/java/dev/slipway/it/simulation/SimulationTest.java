@@ -347,7 +347,7 @@ class SimulationTest {
 
       KubernetesTarget target = new Caller(simulation).target;
       assertThat(target.diff(spec).explain())
-          .contains("retention.bytes 1000000 → none", "delete num.replica.fetchers (before: 2)");
+          .contains("retention.bytes 1000000 → (none)", "delete num.replica.fetchers (before: 2)");
       target.deploy(spec).close();
       ClusterState after = ClusterState.of(simulation);
       assertThat(after.topics().remove("invoices")).containsEntry("cleanup.policy", "compact");

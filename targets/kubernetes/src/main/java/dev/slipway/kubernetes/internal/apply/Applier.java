@@ -5,11 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.slipway.core.facts.PortRange;
-import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -147,8 +148,12 @@ public final class Applier {
           new ChangedFields(client.getKubernetesSerialization()).of(wanted, there.get()));
     }
     return FieldComparison.firstDifference(tree(SecretData.asStored(wanted)), tree(there.get()))
-        .map(path -> Delta.of(ObjectChange.subject(wanted), path, null, null))
-        .map(field -> new ObjectChange(List.of(field.with(Reason.CHANGED_OUTSIDE))));
+        .map(
+            path ->
+                ObjectChange.of(
+                    wanted,
+                    Reason.CHANGED_OUTSIDE,
+                    List.of(ChangeReason.CHANGED_OUTSIDE.of(PrintableText.of(path)))));
   }
 
   /**

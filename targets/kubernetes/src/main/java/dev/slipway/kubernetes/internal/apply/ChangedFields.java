@@ -12,6 +12,11 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.model.Secrets;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.Value;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.PatchRecord;
@@ -31,56 +36,67 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the fields in which a manifest differs from the existing object, with both values and
  * without secrets.
  */
-record ChangedFields(KubernetesSerialization serialization) {
+public record ChangedFields(KubernetesSerialization serialization) {
 
   private static final ObjectReader KEYS = new ObjectMapper().reader();
 
-  /**
-   * The digests and records that follow from other fields, and what the API server adds to lists
-   * that it stores whole.
-   */
-  private static final Pattern DERIVED =
-      Pattern.compile(
-          "(.*\\.)?(apiVersion|kind)|metadata\\.(name|namespace)|(data|binaryData)\\["
-              + Pattern.quote(NodeAgent.FILE)
-              + "]|data\\["
-              + Pattern.quote(InitialMetadata.FILE)
-              + "]|.*annotations\\[("
-              + Stream.of(
-                      Ownership.APPLIED,
-                      Labels.CONFIG_HASH,
-                      Labels.NODE_HASHES,
-                      Labels.DYNAMIC_SETTINGS,
-                      LiveSettings.ANNOTATION,
-                      Labels.COPIES,
-                      ClusterMetadata.KEYS,
-                      PatchRecord.ANNOTATION)
-                  .map(Pattern::quote)
-                  .collect(Collectors.joining("|"))
-              + ")]|spec\\.volumeClaimTemplates.*(status\\.phase|volumeMode|creationTimestamp)");
+  /** The annotations with digests and records that follow from other fields. */
+  private static final Set<String> DERIVED_ANNOTATIONS =
+      Set.of(
+          Ownership.APPLIED,
+          Labels.CONFIG_HASH,
+          Labels.NODE_HASHES,
+          Labels.DYNAMIC_SETTINGS,
+          LiveSettings.ANNOTATION,
+          Labels.COPIES,
+          ClusterMetadata.KEYS,
+          PatchRecord.ANNOTATION);
+
+  /** The fields that the API server adds to claim templates. */
+  private static final Set<String> CLAIM_DEFAULTS =
+      Set.of("phase", "volumeMode", "creationTimestamp");
+
+  /** The maps whose values are quantities. */
+  private static final Set<String> QUANTITIES = Set.of("requests", "limits", "overhead");
+
+  private static final Set<String> STATE_FILES =
+      Set.of("spec.json", "spec.json.gz", "plan.json", "plan.json.gz");
 
   ObjectChange of(HasMetadata wanted, HasMetadata there) {
+    List<Cause> causes =
+        fields(wanted, there).stream().flatMap(field -> causes(wanted, field)).distinct().toList();
+    if (causes.isEmpty()) {
+      boolean hasPods = wanted instanceof StatefulSet || wanted instanceof Deployment;
+      return ObjectChange.of(wanted, hasPods ? Reason.OTHER_CONFIGURATION : Reason.OTHER_RENDERING);
+    }
+    return ObjectChange.of(wanted, Reason.DIFFERS, causes);
+  }
+
+  /** Returns the fields that differ, other than files, as they are printed. */
+  public List<ValueChange> ofWorkload(HasMetadata wanted, HasMetadata there) {
+    return fields(wanted, there).stream().map(ChangedFields::ofPods).toList();
+  }
+
+  /** Returns the fields that differ, with their secrets. */
+  private List<ValueChange> fields(HasMetadata wanted, HasMetadata there) {
     JsonNode existing = JsonTrees.of(there, serialization);
-    Map<String, String> after =
-        JsonLeaves.of(JsonTrees.of(SecretData.asStored(wanted), serialization));
-    Map<String, String> before = JsonLeaves.of(existing);
+    Map<FieldPath, Value> after =
+        JsonLeaves.byPath(JsonTrees.of(SecretData.asStored(wanted), serialization));
+    Map<FieldPath, Value> before = JsonLeaves.byPath(existing);
     // A field that the manifest lacks is removed only if Slipway has set it.
-    Set<String> own =
+    Set<FieldPath> own =
         there.getMetadata().getManagedFields().stream()
             .filter(
                 entry ->
@@ -88,79 +104,108 @@ record ChangedFields(KubernetesSerialization serialization) {
                         && entry.getFieldsV1() != null)
             .flatMap(
                 entry ->
-                    JsonLeaves.of(owned(existing, JsonTrees.of(entry.getFieldsV1(), serialization)))
+                    JsonLeaves.byPath(
+                        owned(existing, JsonTrees.of(entry.getFieldsV1(), serialization)))
                         .keySet()
                         .stream())
             .collect(Collectors.toSet());
     before.keySet().removeIf(path -> !after.containsKey(path) && !own.contains(path));
-    List<Delta> fields = new ArrayList<>();
-    List<String> paths = JsonLeaves.differing(before, after);
-    for (String path : paths) {
-      if (!DERIVED.matcher(path).matches() && !isSameQuantity(before.get(path), after.get(path))) {
-        fields.addAll(deltas(wanted, path, before.get(path), after.get(path)));
-      }
-    }
-    if (fields.isEmpty()) {
-      boolean hasPods = wanted instanceof StatefulSet || wanted instanceof Deployment;
-      return ObjectChange.of(wanted, hasPods ? Reason.OTHER_CONFIGURATION : Reason.OTHER_RENDERING);
-    }
-    return new ObjectChange(fields);
+    return JsonLeaves.changes(before, after).stream()
+        .filter(field -> !isDerived(field.path()) && !isSameQuantity(field))
+        .toList();
   }
 
-  private static boolean isSameQuantity(@Nullable String one, @Nullable String other) {
-    return one != null
-        && other != null
-        && FieldComparison.sameQuantity(TextNode.valueOf(one), TextNode.valueOf(other));
+  /** Checks whether a field follows from others, or is added by the API server to a stored list. */
+  private static boolean isDerived(FieldPath path) {
+    String parent = path.name(-2);
+    String name = path.name(-1);
+    if (parent.equals("annotations") || parent.equals("labels")) {
+      return DERIVED_ANNOTATIONS.contains(name);
+    }
+    if (isFile(path)) {
+      return name.equals(NodeAgent.FILE) || name.equals(InitialMetadata.FILE);
+    }
+    return name.equals("apiVersion")
+        || name.equals("kind")
+        || path.is("metadata", "name")
+        || path.is("metadata", "namespace")
+        || (path.startsWith("spec", "volumeClaimTemplates") && CLAIM_DEFAULTS.contains(name));
   }
 
-  private static List<Delta> deltas(
-      HasMetadata object, String path, @Nullable String before, @Nullable String after) {
-    Subject subject = ObjectChange.subject(object);
-    if (path.matches("(data|binaryData)\\[(spec|plan)\\.json(\\.gz)?]")) {
-      return List.of(Delta.of(subject, Reason.OTHER_STATE));
+  private static boolean isFile(FieldPath path) {
+    return path.size() == 2 && (path.startsWith("data") || path.startsWith("binaryData"));
+  }
+
+  /** Checks whether a resource has the same amount in another notation. */
+  private static boolean isSameQuantity(ValueChange field) {
+    return (QUANTITIES.contains(field.path().name(-2)) || field.path().name(-1).equals("sizeLimit"))
+        && field.before().isPresent()
+        && field.after().isPresent()
+        && FieldComparison.sameQuantity(
+            TextNode.valueOf(field.before().get().text()),
+            TextNode.valueOf(field.after().get().text()));
+  }
+
+  private static Stream<Cause> causes(HasMetadata object, ValueChange field) {
+    if (!isFile(field.path())) {
+      return Stream.of(ofPods(field));
     }
-    boolean isFile =
-        path.startsWith("data[") || path.startsWith("data.") || path.startsWith("binaryData");
-    if (isFile && before != null && after != null && path.matches(".*\\.(properties|cfg)]")) {
-      return Delta.between(subject, settings(object, before), settings(object, after)).stream()
-          .map(setting -> Secrets.isSecret(setting.path()) ? masked(setting) : setting)
-          .toList();
+    String file = field.path().name(-1);
+    if (STATE_FILES.contains(file)) {
+      return Stream.of(ChangeReason.OTHER_STATE.of());
     }
-    Delta field =
-        Delta.of(subject, path.replaceFirst("^spec\\.template\\.spec\\.", ""), before, after);
-    if (isFile
-        && (before == null
-            || after == null
-            || object instanceof Secret
-            || path.startsWith("binaryData")
-            || (before + after).contains("\n"))) {
-      return List.of(masked(field).with(Reason.OTHER_FILE));
+    if (field.before().isEmpty() || field.after().isEmpty()) {
+      return Stream.of(field.asFile());
     }
+    String before = field.before().get().text();
+    String after = field.after().get().text();
+    if (hasSettings(file)) {
+      return ofSettings(content(object, before), content(object, after)).stream()
+          .map(Cause.class::cast);
+    }
+    boolean isShown =
+        !(object instanceof Secret)
+            && field.path().startsWith("data")
+            && !(before + after).contains("\n");
+    return Stream.of(isShown ? field.maskedIf(Secrets.isSecret(file)) : field.asFile());
+  }
+
+  /** Masks an environment variable, and leaves out the path to the specification of the pods. */
+  public static ValueChange ofPods(ValueChange field) {
+    FieldPath path = field.path();
     boolean isVariable =
-        path.matches(".*\\.env\\[.*]\\.value") && !path.contains("[KAFKA_HEAP_OPTS]");
-    return List.of(isVariable || (isFile && Secrets.isSecret(path)) ? masked(field) : field);
+        path.name(-3).equals("env")
+            && path.name(-1).equals("value")
+            && !path.name(-2).equals("KAFKA_HEAP_OPTS");
+    return field
+        .at(path.startsWith("spec", "template", "spec") ? path.skip(3) : path)
+        .maskedIf(isVariable);
   }
 
-  private static Delta masked(Delta delta) {
-    return new Delta(
-        delta.subject(),
-        delta.path(),
-        delta.before().map(value -> Secrets.MASK),
-        delta.after().map(value -> Secrets.MASK),
-        delta.reason());
+  /** Checks whether a file has the format of Java's properties. */
+  public static boolean hasSettings(String file) {
+    return file.endsWith(".properties") || file.endsWith(".cfg");
   }
 
-  private static Map<String, String> settings(HasMetadata object, String file) {
+  /** Returns the settings in which two files differ. */
+  public static List<ValueChange> ofSettings(String before, String after) {
+    return Delta.between(new Subject.Settings(), settings(before), settings(after)).stream()
+        .map(ValueChange::of)
+        .toList();
+  }
+
+  private static String content(HasMetadata object, String value) {
+    return object instanceof Secret
+        ? new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)
+        : value;
+  }
+
+  private static Map<String, String> settings(String file) {
     Properties properties = new Properties();
     try {
-      properties.load(
-          new StringReader(
-              object instanceof Secret
-                  ? new String(Base64.getDecoder().decode(file), StandardCharsets.UTF_8)
-                  : file));
+      properties.load(new StringReader(file));
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          "A configuration file of " + Ownership.named(object) + " can't be read.", e);
+      throw new UncheckedIOException("A configuration file can't be read.", e);
     }
     return properties.stringPropertyNames().stream()
         .collect(Collectors.toMap(key -> key, properties::getProperty));

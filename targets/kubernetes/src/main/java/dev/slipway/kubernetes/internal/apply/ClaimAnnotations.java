@@ -1,9 +1,9 @@
 package dev.slipway.kubernetes.internal.apply;
 
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -72,14 +72,15 @@ public record ClaimAnnotations(Map<PersistentVolumeClaim, Map<String, @Nullable 
   }
 
   /** Returns one change for each claim. */
-  public List<Change> changes() {
+  public List<ChangeItem> changes() {
     return patches.entrySet().stream()
         .map(
             patch ->
-                new Change(
+                ChangeItem.of(
                     Action.PATCH,
-                    Ownership.named(patch.getKey()),
-                    "these annotations change: " + String.join(", ", patch.getValue().keySet())))
+                    patch.getKey(),
+                    ChangeReason.OTHER_ANNOTATIONS.of(
+                        String.join(", ", patch.getValue().keySet()))))
         .toList();
   }
 

@@ -1,13 +1,14 @@
 package dev.slipway.kubernetes.internal.apply;
 
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -36,7 +37,6 @@ record MetadataPatch(
     Map<String, @Nullable String> annotations) {
   private static final String LABELS = "labels";
   private static final String ANNOTATIONS = "annotations";
-  private static final int MAX_KEYS = 12;
 
   /**
    * Compares a pod with its template.
@@ -111,27 +111,29 @@ record MetadataPatch(
    * Returns the change with the old and new values. The record of the keys appears only if nothing
    * else changes.
    */
-  Change change() {
-    List<String> texts = new ArrayList<>();
+  ChangeItem change() {
+    List<Cause> causes = new ArrayList<>();
     ObjectMeta present = object.getMetadata();
     labels.forEach(
         (key, value) ->
-            texts.add(
-                "label "
-                    + key
-                    + " "
-                    + JsonLeaves.change(present.getLabels().get(key), value, false)));
+            causes.add(
+                ValueChange.of(
+                    ValueChange.Kind.LABEL,
+                    FieldPath.of(key),
+                    present.getLabels().get(key),
+                    value)));
     annotations.forEach(
         (key, value) -> {
           if (!key.equals(ClusterMetadata.KEYS) || labels.size() + annotations.size() == 1) {
-            texts.add(
-                "annotation "
-                    + key
-                    + " "
-                    + JsonLeaves.change(present.getAnnotations().get(key), value, false));
+            causes.add(
+                ValueChange.of(
+                    ValueChange.Kind.ANNOTATION,
+                    FieldPath.of(key),
+                    present.getAnnotations().get(key),
+                    value));
           }
         });
-    return new Change(Action.PATCH, Ownership.named(object), ShortList.of(texts, MAX_KEYS));
+    return new ChangeItem(Action.PATCH, ChangeSubject.of(object), causes);
   }
 
   /**

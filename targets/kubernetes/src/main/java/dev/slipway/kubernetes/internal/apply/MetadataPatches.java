@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.apply;
 
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.planning.InitialMetadata;
@@ -86,7 +86,7 @@ public final class MetadataPatches {
   }
 
   /** Returns one change for each pod and claim. */
-  public List<Change> changes() {
+  public List<ChangeItem> changes() {
     return patches.stream().map(MetadataPatch::change).toList();
   }
 

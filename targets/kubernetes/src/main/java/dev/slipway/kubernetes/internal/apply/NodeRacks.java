@@ -6,7 +6,9 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.image.RackLookup;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NodeList;
@@ -104,7 +106,7 @@ public final class NodeRacks {
   }
 
   /** Returns the change of the file, if it is needed and outdated. */
-  public List<Change> changes() {
+  public List<ChangeItem> changes() {
     List<Optional<String>> there = file.read();
     return (isCopied() && there.stream().allMatch(Optional::isEmpty))
             || racks()
@@ -112,23 +114,17 @@ public final class NodeRacks {
                 .isEmpty()
         ? List.of()
         : List.of(
-            new Change(
-                Action.PATCH,
-                "Racks of Kubernetes nodes",
-                "brokers take their rack from the label "
-                    + label
-                    + " of their Kubernetes node when they start"));
+            ChangeItem.of(
+                Action.PATCH, ChangeSubject.Part.RACKS, ChangeReason.OTHER_RACKS.of(label)));
   }
 
   /** Returns a refusal if brokers depend on the file, and nodes may not be listed. */
-  public List<Change> refusals() {
+  public List<ChangeItem> refusals() {
     return isCopied() || racks().isPresent()
         ? List.of()
         : List.of(
-            new Change(
-                Action.REFUSE,
-                "Racks of Kubernetes nodes",
-                "the account may not list Kubernetes nodes; grant 'list' of nodes"));
+            ChangeItem.of(
+                Action.REFUSE, ChangeSubject.Part.RACKS, ChangeReason.NODES_FORBIDDEN.of()));
   }
 
   /** Writes the file, if it is needed and outdated. */

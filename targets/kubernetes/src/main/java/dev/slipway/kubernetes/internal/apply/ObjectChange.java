@@ -1,55 +1,71 @@
 package dev.slipway.kubernetes.internal.apply;
 
-import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Reason;
-import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
+import dev.slipway.kubernetes.internal.detail.Statement;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The deltas of one Kubernetes object. Its action and its text are derived from them.
+ * The change of one Kubernetes object.
  *
- * @param deltas at least one
+ * @param reason the reason from which the action follows
+ * @param causes at least one
  */
-public record ObjectChange(List<Delta> deltas) {
-  private static final int MAX_FIELDS = 12;
-
+public record ObjectChange(ResourceRef object, Reason reason, List<Cause> causes) {
   /** Creates a change of a whole object. */
   public static ObjectChange of(HasMetadata object, Reason reason) {
-    return new ObjectChange(List.of(Delta.of(subject(object), reason)));
+    ChangeReason code =
+        switch (reason) {
+          case MISSING -> ChangeReason.MISSING;
+          case TERMINATING -> ChangeReason.TERMINATING;
+          case FOREIGN -> ChangeReason.FOREIGN;
+          case NOT_APPLIED -> ChangeReason.NOT_APPLIED;
+          case OTHER_CONFIGURATION -> ChangeReason.OTHER_CONFIGURATION;
+          case OTHER_RENDERING -> ChangeReason.OTHER_RENDERING;
+          default ->
+              throw new IllegalArgumentException(reason + " is no reason of a whole object.");
+        };
+    return of(object, reason, List.of(code.of()));
   }
 
-  static Subject subject(HasMetadata object) {
-    return new Subject.KubernetesObject(Ownership.named(object));
+  static ObjectChange of(HasMetadata object, Reason reason, List<Cause> causes) {
+    return new ObjectChange(ResourceRef.of(object), reason, causes);
   }
 
-  /** Returns the change of the same object if the API server would refuse it. */
-  public ObjectChange refused(String why) {
+  /**
+   * Returns the change of the same object if the API server would refuse it. A consequence follows
+   * the present causes, and any other statement replaces them.
+   */
+  public ObjectChange refused(Statement why) {
     return new ObjectChange(
-        List.of(Delta.of(deltas.get(0).subject(), "", null, why).with(Reason.REFUSED)));
+        object,
+        Reason.REFUSED,
+        why.isConsequence()
+            ? Stream.<Cause>concat(causes.stream(), Stream.of(why)).toList()
+            : List.of(why));
   }
 
-  public boolean has(Reason reason) {
-    return deltas.stream().anyMatch(delta -> delta.reason() == reason);
+  public boolean has(Reason other) {
+    return reason == other;
   }
 
   public Action action() {
-    return switch (deltas.get(0).reason()) {
+    return switch (reason) {
       case MISSING, TERMINATING -> Action.CREATE;
       case FOREIGN, REFUSED -> Action.REFUSE;
       default -> Action.PATCH;
     };
   }
 
-  /** Returns the change as a step prints it. */
-  public Change printed() {
-    return new Change(
-        action(),
-        deltas.get(0).subject().name(),
-        ShortList.of(deltas.stream().map(DeltaTexts::of).distinct().toList(), MAX_FIELDS));
+  /** Returns the change as a step lists it. */
+  public ChangeItem item() {
+    return new ChangeItem(action(), new ChangeSubject.Resource(object), causes);
   }
 }

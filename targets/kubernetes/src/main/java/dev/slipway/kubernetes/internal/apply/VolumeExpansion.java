@@ -6,7 +6,8 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.observe.ClusterIds;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
@@ -185,14 +186,14 @@ public record VolumeExpansion(
     return !claims.isEmpty() || !sets.isEmpty();
   }
 
-  public List<Change> changes() {
+  public List<ChangeItem> changes() {
     return claims.stream()
         .map(
             claim ->
-                new Change(
+                ChangeItem.of(
                     Action.PATCH,
-                    Ownership.named(claim),
-                    "its size changes to " + requested(claim)))
+                    claim,
+                    ChangeReason.OTHER_SIZE.of(String.valueOf(requested(claim)))))
         .toList();
   }
 

@@ -7,6 +7,7 @@ import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -188,8 +189,12 @@ record CertificateObject(
     return host.matches("[0-9.]+|.*:.*");
   }
 
+  ResourceRef ref() {
+    return new ResourceRef(KIND, namespace, name);
+  }
+
   @Override
   public String toString() {
-    return KIND + " " + namespace + "/" + name;
+    return ref().toString();
   }
 }

@@ -12,7 +12,9 @@ import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.GivenCertificate;
 import dev.slipway.core.target.CertificateAuthority;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
@@ -65,14 +67,19 @@ public final class CredentialSources {
   }
 
   /** Returns the Certificates that cert-manager has to issue. */
-  public List<Change> pendingCertificates() {
-    List<Change> changes = new ArrayList<>();
+  public List<ChangeItem> pendingCertificates() {
+    List<ChangeItem> changes = new ArrayList<>();
     forEachObject(
         (object, names) ->
             object
                 .whyNotIssued(names)
                 .ifPresent(
-                    reason -> changes.add(new Change(Action.PATCH, object.toString(), reason))));
+                    reason ->
+                        changes.add(
+                            ChangeItem.of(
+                                Action.PATCH,
+                                new ChangeSubject.Resource(object.ref()),
+                                ChangeReason.DESCRIBED.of(reason)))));
     return changes;
   }
 

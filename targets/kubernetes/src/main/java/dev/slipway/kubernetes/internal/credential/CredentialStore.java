@@ -10,7 +10,10 @@ import dev.slipway.core.probe.Pem;
 import dev.slipway.core.security.CredentialIssuer;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
@@ -207,8 +210,8 @@ public final class CredentialStore {
   }
 
   /** Returns the Secrets that differ from these credentials, with the names of the keys. */
-  public List<Change> changes(Credentials wanted) {
-    List<Change> changes = new ArrayList<>();
+  public List<ChangeItem> changes(Credentials wanted) {
+    List<ChangeItem> changes = new ArrayList<>();
     contents(wanted, Purpose.COMPARE)
         .forEach(
             (name, content) -> {
@@ -220,11 +223,11 @@ public final class CredentialStore {
     return changes;
   }
 
-  private Change change(String secret, Set<String> keys) {
-    return new Change(
+  private ChangeItem change(String secret, Set<String> keys) {
+    return ChangeItem.of(
         Action.PATCH,
-        "Secret " + namespace(secret) + "/" + secret,
-        "these keys change: " + String.join(", ", keys));
+        new ChangeSubject.Resource(new ResourceRef("Secret", namespace(secret), secret)),
+        ChangeReason.OTHER_KEYS.of(String.join(", ", keys)));
   }
 
   /**
@@ -274,7 +277,7 @@ public final class CredentialStore {
   }
 
   /** Writes everything but passwords, which only a deployment sets in Kafka. */
-  public List<Change> writeCertificates(Credentials wanted) {
+  public List<ChangeItem> writeCertificates(Credentials wanted) {
     return update(contents(wanted, Purpose.WRITE_WITHOUT_PASSWORDS));
   }
 
@@ -287,8 +290,8 @@ public final class CredentialStore {
         Serialization.asJson(patch));
   }
 
-  private List<Change> update(Map<String, Map<String, String>> contents) {
-    List<Change> changes = new ArrayList<>();
+  private List<ChangeItem> update(Map<String, Map<String, String>> contents) {
+    List<ChangeItem> changes = new ArrayList<>();
     contents.forEach(
         (name, content) -> {
           Set<String> keys = differing(data(name), content);

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.difference;
 
-import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.Cause;
 import java.util.List;
 import java.util.Map;
 
@@ -14,20 +14,22 @@ import java.util.Map;
  * @param topics the differences between topics and the plan, by topic
  * @param credentials the Secrets and Certificates that are outdated
  * @param security the users and the certificates of running brokers that differ from the plan
- * @param ofPods the changed options and settings for which pods restart, by their role
+ * @param ofPods the differences for which pods restart, by pod
  */
 public record ConfigurationDrift(
     Map<Integer, String> addresses,
     Map<String, String> settings,
-    Map<String, Change> topics,
-    List<Change> credentials,
-    List<Change> security,
-    Map<NodeRole, List<String>> ofPods) {
+    Map<String, ChangeItem> topics,
+    List<ChangeItem> credentials,
+    List<ChangeItem> security,
+    Map<String, List<Cause>> ofPods) {
   public static final ConfigurationDrift NONE =
       new ConfigurationDrift(Map.of(), Map.of(), Map.of());
 
   public ConfigurationDrift(
-      Map<Integer, String> addresses, Map<String, String> settings, Map<String, Change> topics) {
+      Map<Integer, String> addresses,
+      Map<String, String> settings,
+      Map<String, ChangeItem> topics) {
     this(addresses, settings, topics, List.of(), List.of(), Map.of());
   }
 }

@@ -6,12 +6,13 @@ import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.ClaimAnnotations;
 import dev.slipway.kubernetes.internal.apply.MetadataPatches;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
@@ -71,13 +72,13 @@ public record Difference(
   /**
    * Returns a copy in which changes that the API server would refuse are marked as such.
    *
-   * @param refused the reasons, by object
+   * @param refused the explanations, by object
    */
-  public Difference refusing(Map<HasMetadata, String> refused) {
+  public Difference refusing(ChangeReason reason, Map<HasMetadata, String> refused) {
     Map<HasMetadata, ObjectChange> withRefusals = new LinkedHashMap<>(objects);
     refused.forEach(
         (object, why) ->
-            withRefusals.computeIfPresent(object, (key, change) -> change.refused(why)));
+            withRefusals.computeIfPresent(object, (key, change) -> change.refused(reason.of(why))));
     return new Difference(
         rendered,
         observed,
@@ -121,9 +122,9 @@ public record Difference(
         drift);
   }
 
-  /** Returns the change of an object that differs, as a step prints it. */
-  public Change printed(HasMetadata object) {
-    return Objects.requireNonNull(objects.get(object)).printed();
+  /** Returns the change of an object that differs, as a step lists it. */
+  public ChangeItem item(HasMetadata object) {
+    return Objects.requireNonNull(objects.get(object)).item();
   }
 
   /** Returns the names of the pods that have to restart. */

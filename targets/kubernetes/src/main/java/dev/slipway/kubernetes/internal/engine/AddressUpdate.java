@@ -7,13 +7,16 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.Applier;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
 import dev.slipway.kubernetes.internal.difference.Difference;
@@ -42,14 +45,6 @@ import java.util.function.Consumer;
  * come from another process. If anything but addresses has to change, this is left to a deployment.
  */
 final class AddressUpdate {
-  private static final String MISSING =
-      "a load balancer's address is missing; its broker advertises the previous address until a new address is assigned";
-  private static final String NOT_ALONE =
-      "the cluster differs from its specification in more than its addresses; call deploy(...) to apply all changes";
-
-  private static final String AT_START =
-      "an address has changed, and brokers with KRaft or secured() read their addresses only when they start; deploy the same specification, which restarts the brokers";
-
   private final TargetContext target;
   private final KubernetesAccess access;
   private final RequestExecutor requests;
@@ -94,19 +89,19 @@ final class AddressUpdate {
 
   private void follow(Difference difference) {
     RenderedPlan wanted = difference.rendered();
-    Changes changes = DeploymentSteps.changes(difference);
+    ChangeSet changes = DeploymentSteps.changes(difference);
     if (wanted.plan().awaitsAddresses()) {
-      tracker.report("follow", MISSING);
+      tracker.report("follow", ChangeReason.ADDRESS_MISSING.of().toString());
     } else if (changes.isEmpty()) {
       // The files may already contain addresses that brokers don't use yet, after an attempt that
       // failed.
       runWithAccess(wanted.plan(), advertising::update);
     } else if (!areOnlyListeners(changes, difference)) {
-      tracker.report("follow", whyNot(wanted.plan()));
+      tracker.report("follow", whyNot(wanted.plan()).toString());
     } else {
       try (ClusterLease lease = target.lease(wanted.plan(), ClusterDeployer.purpose(wanted))) {
         if (!lease.awaitOthers(tracker) && lease.take(tracker)) {
-          lease.requireHeld(changes.steps().stream().map(Step::title).toList());
+          lease.requireHeld(changes.steps().stream().map(ChangeStep::title).toList());
           write(difference);
           return;
         }
@@ -128,15 +123,17 @@ final class AddressUpdate {
    *
    * @param before receives the plan with the new addresses before brokers advertise them
    */
-  List<Change> run(Consumer<ClusterPlan> before) {
+  List<ChangeItem> run(Consumer<ClusterPlan> before) {
     Difference difference = read().orElseThrow();
     ClusterPlan wanted = difference.rendered().plan();
-    Changes changes = DeploymentSteps.changes(difference);
+    ChangeSet changes = DeploymentSteps.changes(difference);
     if (wanted.awaitsAddresses()) {
-      return List.of(new Change(Action.REFUSE, "all brokers", MISSING));
+      return List.of(
+          ChangeItem.of(
+              Action.REFUSE, ChangeSubject.Part.BROKERS, ChangeReason.ADDRESS_MISSING.of()));
     }
     if (changes.isEmpty()) {
-      Changes drift =
+      ChangeSet drift =
           DeploymentSteps.changes(
               difference.with(
                   new ConfigurationDrift(
@@ -154,13 +151,13 @@ final class AddressUpdate {
     }
     return addresses(wanted).equals(addresses(access.plan()))
         ? List.of()
-        : List.of(new Change(Action.REFUSE, "all brokers", whyNot(wanted)));
+        : List.of(ChangeItem.of(Action.REFUSE, ChangeSubject.Part.BROKERS, whyNot(wanted)));
   }
 
-  private String whyNot(ClusterPlan wanted) {
+  private Statement whyNot(ClusterPlan wanted) {
     return wanted.listenersChangeLive() || addresses(wanted).equals(addresses(access.plan()))
-        ? NOT_ALONE
-        : AT_START;
+        ? ChangeReason.MORE_THAN_ADDRESSES.of()
+        : ChangeReason.ADDRESSES_NEED_RESTART.of();
   }
 
   private static List<List<ListenerEndpoints>> addresses(ClusterPlan plan) {
@@ -168,7 +165,7 @@ final class AddressUpdate {
   }
 
   /** Checks whether only listeners of running brokers and their files have to change. */
-  private static boolean areOnlyListeners(Changes changes, Difference difference) {
+  private static boolean areOnlyListeners(ChangeSet changes, Difference difference) {
     return difference.changesListeners()
         && changes.steps().stream()
             .allMatch(step -> step.kind() == Kind.OBJECTS || step.kind() == Kind.ADVERTISE)

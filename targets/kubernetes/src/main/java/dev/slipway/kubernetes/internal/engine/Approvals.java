@@ -4,8 +4,10 @@ import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.review.Review;
 import java.util.List;
 import java.util.Set;
@@ -19,10 +21,9 @@ final class Approvals {
 
   private Approvals() {}
 
-  static void requireSame(String cluster, String approved, Changes now) {
+  static void requireSame(String cluster, String approved, ChangeSet now) {
     // The deployment may compare more than the approved diff has, but not less.
-    if (!now.summary().approval().equals(approved)
-        && !(now.summary().approval() + Review.PARTIAL).equals(approved)) {
+    if (!now.approval().equals(approved) && !(now.approval() + Review.PARTIAL).equals(approved)) {
       throw new ApplyException(
           FailureCode.NOT_APPROVED,
           "Cluster '"
@@ -30,29 +31,32 @@ final class Approvals {
               + "': approval "
               + PrintableText.of(approved)
               + " does not match the present changes (expected: "
-              + now.summary().approval()
+              + now.approval()
               + "). The cluster or the specification has changed since the diff, or the approved changes are already applied"
-              + now.summary().notCompared().stream()
+              + now.notCompared().stream()
                   .map(part -> "; not compared: " + part)
                   .collect(Collectors.joining())
               + "; this call changed nothing\n  fix: review the result of diff(...) again, and pass its summary().approval()");
     }
   }
 
-  static void requireAccepted(String cluster, Set<Risk.Kind> accepted, Changes changes) {
+  static void requireAccepted(String cluster, Set<Risk.Kind> accepted, ChangeSet changes) {
     if (!accepted.contains(Risk.Kind.DELETES_DATA)) {
       Findings.requireNone(
           FailureCode.TIMED_OUT,
           "Cluster '"
               + cluster
               + "': the risks of the update are unknown, since ready brokers don't respond",
-          changes.summary().notCompared().stream()
-              .filter(part -> part.startsWith("topics") && !part.endsWith("no broker is ready"))
+          changes.notCompared().stream()
+              .filter(
+                  part ->
+                      part.kind().hasTopics()
+                          && part.obstacle() != NotCompared.Obstacle.NO_READY_BROKER)
               .toList(),
           "repeat the call when the brokers respond. If you accept that the update may delete records, pass Risk.Kind.DELETES_DATA to update(...)");
     }
-    List<Risk> risks =
-        changes.summary().risks().stream()
+    List<ChangeRisk> risks =
+        changes.risks().stream()
             .filter(risk -> REFUSED.contains(risk.kind()) && !accepted.contains(risk.kind()))
             .toList();
     Findings.requireNone(

@@ -6,8 +6,8 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.UnresolvedNames;
@@ -68,7 +68,7 @@ public final class ClusterDeployer {
   private int lostTurns;
 
   private ClusterDeployer(
-      DeployContext context, Optional<Consumer<Changes>> approval, Optional<ClusterLease> lease) {
+      DeployContext context, Optional<Consumer<ChangeSet>> approval, Optional<ClusterLease> lease) {
     this.context = context;
     this.preconditions = new Preconditions(context);
     this.lease = lease;
@@ -108,7 +108,7 @@ public final class ClusterDeployer {
   }
 
   /** Deploys the specification of an update that holds the Lease, if the changes pass a check. */
-  static void update(DeployContext context, ClusterLease held, Consumer<Changes> check) {
+  static void update(DeployContext context, ClusterLease held, Consumer<ChangeSet> check) {
     held.requireHeld(List.of());
     new ClusterDeployer(context, Optional.of(check), Optional.of(held)).run().close();
   }

@@ -9,10 +9,10 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.planning.LastStage;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
@@ -54,7 +54,7 @@ public final class ClusterUpdate {
   }
 
   /** Runs an update, and returns its changes. */
-  public static Changes update(
+  public static ChangeSet update(
       ClusterCall call, UnaryOperator<ClusterSpec> change, Set<Risk.Kind> accepted) {
     return runUnderLease(
         call.target(),
@@ -157,9 +157,9 @@ public final class ClusterUpdate {
     }
   }
 
-  private Changes deploy(ClusterSpec next, Set<Risk.Kind> accepted) {
-    AtomicReference<Changes> made = new AtomicReference<>(new Changes(List.of()));
-    Consumer<Changes> check =
+  private ChangeSet deploy(ClusterSpec next, Set<Risk.Kind> accepted) {
+    AtomicReference<ChangeSet> made = new AtomicReference<>(ChangeSet.NONE);
+    Consumer<ChangeSet> check =
         changes -> {
           Approvals.requireAccepted(next.name(), accepted, changes);
           made.set(changes);

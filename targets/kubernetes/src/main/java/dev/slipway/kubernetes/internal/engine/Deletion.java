@@ -9,9 +9,10 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.PlaintextProber;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.engine.DeletionPlan.Removal;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
@@ -82,18 +83,18 @@ public final class Deletion {
   }
 
   /** Returns the changes that the deletion would make, without making them. */
-  public Changes changes() {
+  public ChangeSet changes() {
     return execute(requests -> observe(requests).changes());
   }
 
   /** Deletes the cluster, and returns when its pods are gone. */
   public void run() {
     tracker.report("delete", "deleting the cluster" + (volumes ? " with its volumes" : ""));
-    Changes done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests)));
+    ChangeSet done = execute(requests -> RetryLoop.of(tracker, () -> attempt(requests)));
     tracker.report("deleted", done.isEmpty() ? "there was nothing to delete" : remainder(done));
   }
 
-  private String remainder(Changes done) {
+  private String remainder(ChangeSet done) {
     if (!volumes) {
       return "the cluster is deleted; any volumes are kept";
     }
@@ -120,7 +121,7 @@ public final class Deletion {
     }
   }
 
-  private Changes attempt(RequestExecutor requests) {
+  private ChangeSet attempt(RequestExecutor requests) {
     try (ClusterLease lease = target.lease(plan, PURPOSE)) {
       take(lease);
       return delete(requests, lease);
@@ -143,7 +144,7 @@ public final class Deletion {
     }
   }
 
-  private Changes delete(RequestExecutor requests, ClusterLease lease) {
+  private ChangeSet delete(RequestExecutor requests, ClusterLease lease) {
     DeletionPlan running = observe(requests);
     Optional<ClusterSpec> stored =
         DeployedSpec.of(plan.name(), running.observed(), target.providers());
@@ -167,7 +168,7 @@ public final class Deletion {
               volumes)
           .delete(requests, lease);
     }
-    Changes changes = running.changes();
+    ChangeSet changes = running.changes();
     ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
     if ((!volumes || plan.quorum() instanceof QuorumPlan.Existing) && running.hasQuorum()) {
       advertising.unthrottle(plan);
@@ -175,13 +176,13 @@ public final class Deletion {
     if (running.removesDynamicConfig()) {
       advertising.deleteDynamicConfig(plan);
     }
-    Optional<Step> monitoring = running.stopMonitoring();
+    Optional<ChangeStep> monitoring = running.stopMonitoring();
     if (monitoring.isPresent()) {
       begin(monitoring.get(), changes.steps(), lease);
       deleteMonitoring(running.monitoringWorkloads());
     }
     for (WorkloadPlan workload : plan.inOrderOfEnding()) {
-      Optional<Step> stop = running.stop(workload);
+      Optional<ChangeStep> stop = running.stop(workload);
       if (stop.isPresent()) {
         begin(stop.get(), changes.steps(), lease);
         running
@@ -192,7 +193,7 @@ public final class Deletion {
     }
     // Pods that were being created meanwhile may have got volumes.
     DeletionPlan left = observe(requests);
-    List<Step> removals = left.removals().stream().map(Removal::step).toList();
+    List<ChangeStep> removals = left.removals().stream().map(Removal::step).toList();
     List<HasMetadata> owners = new ArrayList<>();
     for (Removal removal : left.removals()) {
       begin(removal.step(), removals, lease);
@@ -258,10 +259,10 @@ public final class Deletion {
    * Checks before a step that the Lease is still held. A lost Lease is accepted if its namespace is
    * being deleted, as after a deletion that was interrupted late.
    */
-  private void begin(Step step, List<Step> steps, ClusterLease lease) {
-    List<Step> left = steps.subList(steps.indexOf(step), steps.size());
+  private void begin(ChangeStep step, List<ChangeStep> steps, ClusterLease lease) {
+    List<ChangeStep> left = steps.subList(steps.indexOf(step), steps.size());
     try {
-      lease.requireHeld(left.stream().map(Step::title).toList());
+      lease.requireHeld(left.stream().map(ChangeStep::title).toList());
     } catch (ApplyException lost) {
       if (!isBeingDeleted(PodNames.namespace(plan, NodeRole.BROKER))) {
         throw lost;

@@ -6,12 +6,14 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.change.Summary;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.review.StepRisks;
@@ -62,37 +64,37 @@ record DeletionPlan(
    * @param step the step as it is reported
    * @param objects the objects to delete
    */
-  record Removal(Step step, List<HasMetadata> objects) {}
+  record Removal(ChangeStep step, List<HasMetadata> objects) {}
 
   /** Returns the steps of the deletion, in order. */
-  Changes changes() {
-    List<Step> steps =
+  ChangeSet changes() {
+    List<ChangeStep> steps =
         Stream.of(
                 stopMonitoring().stream(),
                 plan.inOrderOfEnding().stream().flatMap(workload -> stop(workload).stream()),
                 removals().stream().map(Removal::step))
             .flatMap(some -> some)
             .toList();
-    return new Changes(
+    return ChangeSet.of(
         steps.isEmpty() ? steps : Stream.concat(steps.stream(), keepNamespaces().stream()).toList(),
-        new Summary(List.of(), 0, StepRisks.ofDeletion(plan, steps), ""));
+        StepRisks.ofDeletion(plan, steps));
   }
 
   /** Returns the step that names the namespaces with objects of others; empty if there are none. */
-  Optional<Step> keepNamespaces() {
-    List<Change> kept =
+  Optional<ChangeStep> keepNamespaces() {
+    List<ChangeItem> kept =
         left(made.stream())
             .filter(namespace -> !foreign(namespace).isEmpty())
             .map(
                 namespace ->
-                    new Change(
+                    ChangeItem.of(
                         Action.KEEP,
-                        Ownership.named(namespace),
-                        "it contains " + ShortList.of(foreign(namespace), MAX_NAMES)))
+                        namespace,
+                        ChangeReason.NOT_EMPTY.of(ShortList.of(foreign(namespace), MAX_NAMES))))
             .toList();
     return kept.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Step(Kind.KEEP_NAMESPACES, "", kept));
+        : Optional.of(new ChangeStep(Kind.KEEP_NAMESPACES, "", kept));
   }
 
   private List<String> foreign(Namespace namespace) {
@@ -100,9 +102,12 @@ record DeletionPlan(
   }
 
   /** Returns the step that stops the monitoring workloads; empty if there are none. */
-  Optional<Step> stopMonitoring() {
+  Optional<ChangeStep> stopMonitoring() {
     return removal(
-            Kind.STOP, "monitoring", "its cluster is deleted", monitoringWorkloads().stream())
+            Kind.STOP,
+            "monitoring",
+            List.of(ChangeReason.CLUSTER_DELETED.of()),
+            monitoringWorkloads().stream())
         .map(Removal::step);
   }
 
@@ -114,14 +119,15 @@ record DeletionPlan(
   }
 
   /** Returns the step that stops a workload; empty if it has ended. */
-  Optional<Step> stop(WorkloadPlan workload) {
+  Optional<ChangeStep> stop(WorkloadPlan workload) {
     return removal(
             Kind.STOP,
             workload.name(),
-            "its cluster is deleted"
-                + (gracePeriod(workload).equals(OptionalLong.of(GRACE_OF_COMBINED_NODES))
-                    ? "; each node has " + GRACE_OF_COMBINED_NODES + " s to close its logs"
-                    : ""),
+            gracePeriod(workload).equals(OptionalLong.of(GRACE_OF_COMBINED_NODES))
+                ? List.of(
+                    ChangeReason.CLUSTER_DELETED.of(),
+                    ChangeReason.GRACE_PERIOD.of(GRACE_OF_COMBINED_NODES))
+                : List.of(ChangeReason.CLUSTER_DELETED.of()),
             Stream.concat(
                 observed.all(StatefulSet.class).filter(set -> isNamed(workload.name(), set)),
                 pods(workload).stream()))
@@ -134,7 +140,7 @@ record DeletionPlan(
             removal(
                 Kind.DISCARD,
                 "",
-                "its data is deleted, too",
+                List.of(ChangeReason.DATA_DELETED.of()),
                 volumes
                     ? left(observed.all(PersistentVolumeClaim.class))
                         .filter(claim -> ClusterClaims.isOfNodes(plan.spec(), claim))
@@ -142,7 +148,7 @@ record DeletionPlan(
             removal(
                 Kind.REMOVE,
                 "objects",
-                "its cluster is deleted",
+                List.of(ChangeReason.CLUSTER_DELETED.of()),
                 left(Stream.concat(
                         observed.light(),
                         others.stream().filter(object -> !Ownership.isMonitoring(object))))
@@ -150,7 +156,7 @@ record DeletionPlan(
             removal(
                 Kind.VACATE,
                 "",
-                "it was created for the cluster",
+                List.of(ChangeReason.CREATED_FOR_CLUSTER.of()),
                 left(
                     made.stream()
                         .filter(
@@ -210,15 +216,15 @@ record DeletionPlan(
   }
 
   private static Optional<Removal> removal(
-      Kind kind, String subject, String why, Stream<? extends HasMetadata> objects) {
+      Kind kind, String subject, List<Cause> why, Stream<? extends HasMetadata> objects) {
     List<HasMetadata> all = List.copyOf(objects.toList());
-    List<Change> changes =
+    List<ChangeItem> changes =
         all.stream()
-            .map(object -> new Change(Action.REMOVE, Ownership.named(object), why))
+            .map(object -> new ChangeItem(Action.REMOVE, ChangeSubject.of(object), why))
             .toList();
     return all.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Removal(new Step(kind, subject, changes), all));
+        : Optional.of(new Removal(new ChangeStep(kind, subject, changes), all));
   }
 
   private static <T extends HasMetadata> Stream<T> left(Stream<T> objects) {

@@ -5,9 +5,10 @@ import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -48,7 +49,7 @@ final class EntityObjects {
   }
 
   /** The changes of objects, and the patches that they undo. */
-  record Checked(List<Change> changes, List<Risk> risks) {}
+  record Checked(List<ChangeItem> changes, List<ChangeRisk> risks) {}
 
   /** Returns the changes for some users, and throws if one is impossible. Nothing is changed. */
   Checked check(Set<String> users) {
@@ -62,14 +63,10 @@ final class EntityObjects {
     all.putAll(secrets);
     return new Checked(
         Stream.concat(
-                all.values().stream().map(ObjectChange::printed),
+                all.values().stream().map(ObjectChange::item),
                 obsolete.stream()
                     .map(
-                        secret ->
-                            new Change(
-                                Action.REMOVE,
-                                Ownership.named(secret),
-                                "it is no longer specified")))
+                        secret -> ChangeItem.of(Action.REMOVE, secret, ChangeReason.OBSOLETE.of())))
             .toList(),
         StepRisks.ofPatches(
             all.keySet(),
@@ -120,7 +117,7 @@ final class EntityObjects {
   private static List<String> having(Reason reason, Map<HasMetadata, ObjectChange> changes) {
     return changes.values().stream()
         .filter(change -> change.has(reason))
-        .map(change -> change.printed().object())
+        .map(change -> change.object().toString())
         .toList();
   }
 

@@ -10,14 +10,17 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.apply.DeltaTexts;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.change.KafkaChanges;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.preflight.ForeignWorkloads;
@@ -89,7 +92,7 @@ final class EntityUpdate {
    * deployment.
    */
   static boolean tryRun(
-      DeployContext context, StoredState stored, ClusterLease lease, Consumer<Changes> check) {
+      DeployContext context, StoredState stored, ClusterLease lease, Consumer<ChangeSet> check) {
     Optional<Entities> changed = Entities.between(stored.spec(), context.planner().spec());
     int count = changed.map(own -> own.words().size()).orElse(0);
     if (changed.isEmpty()
@@ -109,7 +112,7 @@ final class EntityUpdate {
     return !AnnotationKey.UNFINISHED.of(stored.object()).isEmpty();
   }
 
-  private boolean run(Entities own, Consumer<Changes> check) {
+  private boolean run(Entities own, Consumer<ChangeSet> check) {
     ForeignWorkloads.requireNoTakeover(context.client(), stored.spec(), Optional.empty());
     DesiredState stage = context.planner().next();
     ClusterPlan plan = stage.plan();
@@ -198,7 +201,7 @@ final class EntityUpdate {
     }
   }
 
-  private Changes describe(
+  private ChangeSet describe(
       Entities own, EntityObjects.Checked objects, List<Delta> topics, List<Delta> users) {
     SpecChanges options =
         new SpecChanges(
@@ -206,29 +209,43 @@ final class EntityUpdate {
             own.extract(access.plan().spec()),
             context.target().providers().json());
     List<Delta> inKafka = Stream.concat(topics.stream(), users.stream()).toList();
-    List<Risk> risks =
+    List<ChangeRisk> risks =
         new ArrayList<>(
             DeltaRisks.of(Stream.concat(inKafka.stream(), options.deltas().stream()).toList()));
     risks.addAll(objects.risks());
-    List<Change> ofTopics = new ArrayList<>(DeltaTexts.ofTopics(topics).values());
-    List<Change> ofUsers = new ArrayList<>(DeltaTexts.ofUsers(users));
+    List<ChangeItem> ofTopics =
+        new ArrayList<>(KafkaChanges.ofTopics(topics, own.topicsIn(access.plan())).values());
+    List<ChangeItem> ofUsers = new ArrayList<>(KafkaChanges.ofUsers(users));
     if (own.words().isEmpty()) {
       Entities pending = Entities.of(AnnotationKey.PENDING.of(stored.object()));
-      String why = "completes an interrupted update";
+      Statement why = ChangeReason.INTERRUPTED_UPDATE.of();
       pending
           .topicsIn(access.plan())
-          .forEach(topic -> ofTopics.add(new Change(Action.PATCH, "Topic " + topic.name(), why)));
-      pending.users().forEach(user -> ofUsers.add(new Change(Action.PATCH, "User " + user, why)));
+          .forEach(
+              topic ->
+                  ofTopics.add(
+                      ChangeItem.of(Action.PATCH, ChangeSubject.topic(topic.name()), why)));
+      pending
+          .users()
+          .forEach(
+              user ->
+                  ofUsers.add(
+                      ChangeItem.of(
+                          Action.PATCH, new ChangeSubject.Named("User", "User " + user), why)));
     }
-    return new Changes(
+    return new ChangeSet(
         Stream.of(
-                new Step(Step.Kind.OBJECTS, "", objects.changes()),
-                new Step(Step.Kind.SETTINGS, "topics", ofTopics),
-                new Step(Step.Kind.SECURITY, "", ofUsers))
+                new ChangeStep(Step.Kind.OBJECTS, "", objects.changes()),
+                new ChangeStep(Step.Kind.SETTINGS, "topics", ofTopics),
+                new ChangeStep(Step.Kind.SECURITY, "", ofUsers))
             .filter(step -> !step.changes().isEmpty())
             .toList(),
-        new Summary(
-            options.linesWith(topics), 0, risks, "", List.of(), options.valuesWith(inKafka)),
+        options.changesWith(topics),
+        inKafka,
+        Set.of(),
+        risks,
+        List.of(),
+        "",
         access.plan().warnings());
   }
 

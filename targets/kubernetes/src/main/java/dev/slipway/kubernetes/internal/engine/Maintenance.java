@@ -1,11 +1,12 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -28,7 +29,7 @@ public final class Maintenance {
    *
    * @param deployed reads the plan that was deployed last
    */
-  public static Changes run(TargetContext target, Supplier<ClusterPlan> deployed) {
+  public static ChangeSet run(TargetContext target, Supplier<ClusterPlan> deployed) {
     ProgressTracker tracker = target.begin();
     try (ClusterLease lease = target.lease(deployed.get(), ClusterLease.MAINTENANCE);
         RequestExecutor requests = new RequestExecutor()) {
@@ -38,23 +39,24 @@ public final class Maintenance {
       // Another deployment may have changed the plan during the wait.
       ClusterPlan plan = deployed.get();
       try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
-        List<Change> credentials = new ArrayList<>();
+        List<ChangeItem> credentials = new ArrayList<>();
         Consumer<ClusterPlan> renew =
             next ->
                 SecurityUpdater.of(target, next, tracker)
                     .ifPresent(security -> credentials.addAll(security.renewDue(access)));
         renew.accept(plan);
         Optional<NodeRacks> racks = NodeRacks.of(target, plan);
-        List<Change> ofRacks = new ArrayList<>();
+        List<ChangeItem> ofRacks = new ArrayList<>();
         racks.map(NodeRacks::changes).ifPresent(ofRacks::addAll);
         racks.map(NodeRacks::refusals).ifPresent(ofRacks::addAll);
         racks.ifPresent(NodeRacks::update);
-        List<Change> addresses = new AddressUpdate(target, access, requests, tracker).run(renew);
-        return new Changes(
+        List<ChangeItem> addresses =
+            new AddressUpdate(target, access, requests, tracker).run(renew);
+        return ChangeSet.of(
             Stream.of(
-                    new Step(Step.Kind.CREDENTIALS, "", credentials),
-                    new Step(Step.Kind.OBJECTS, "for racks", ofRacks),
-                    new Step(Step.Kind.ADVERTISE, "brokers", addresses))
+                    new ChangeStep(Step.Kind.CREDENTIALS, "", credentials),
+                    new ChangeStep(Step.Kind.OBJECTS, "for racks", ofRacks),
+                    new ChangeStep(Step.Kind.ADVERTISE, "brokers", addresses))
                 .filter(step -> !step.changes().isEmpty())
                 .toList());
       }

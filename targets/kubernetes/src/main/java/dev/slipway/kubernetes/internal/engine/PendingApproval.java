@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.review.Review;
@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 final class PendingApproval {
   private final DeployContext context;
   private final Preconditions preconditions;
-  private Optional<Consumer<Changes>> check;
-  private Optional<Consumer<Changes>> beforeNamespaces = Optional.empty();
+  private Optional<Consumer<ChangeSet>> check;
+  private Optional<Consumer<ChangeSet>> beforeNamespaces = Optional.empty();
 
   PendingApproval(
-      DeployContext context, Preconditions preconditions, Optional<Consumer<Changes>> check) {
+      DeployContext context, Preconditions preconditions, Optional<Consumer<ChangeSet>> check) {
     this.context = context;
     this.preconditions = preconditions;
     this.check = check;

@@ -1,30 +1,24 @@
 package dev.slipway.kubernetes.internal.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.slipway.core.model.PrintableText;
-import dev.slipway.core.model.Secrets;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.Value;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Flattens JSON for comparisons. An element of a list is identified by its name, if all have one.
  */
 public final class JsonLeaves {
-  private static final String NONE = "none";
-
-  /**
-   * The length from which values are shown from where they differ, since their ends are cut off.
-   */
-  private static final int MAX_VALUE_LENGTH = 120;
-
-  private static final int CONTEXT = 20;
-
   private JsonLeaves() {}
 
   /**
@@ -33,33 +27,50 @@ public final class JsonLeaves {
    */
   public static Map<String, String> of(JsonNode tree) {
     Map<String, String> leaves = new TreeMap<>();
-    add("", tree, leaves);
+    add(
+        FieldPath.ROOT,
+        tree,
+        (path, leaf) ->
+            leaves.put(path.unquoted(), leaf.isArray() ? texts(leaf).toString() : leaf.asText()));
     return leaves;
   }
 
-  private static void add(String path, JsonNode node, Map<String, String> leaves) {
+  /** Returns the same values as {@link #of}, by paths that keep their segments. */
+  public static Map<FieldPath, Value> byPath(JsonNode tree) {
+    Map<FieldPath, Value> leaves = new HashMap<>();
+    add(
+        FieldPath.ROOT,
+        tree,
+        (path, leaf) ->
+            leaves.put(path, leaf.isArray() ? Value.of(texts(leaf)) : Value.of(leaf.asText())));
+    return leaves;
+  }
+
+  private static List<String> texts(JsonNode list) {
+    List<String> texts = new ArrayList<>();
+    list.forEach(element -> texts.add(element.asText()));
+    return texts;
+  }
+
+  private static void add(FieldPath path, JsonNode node, BiConsumer<FieldPath, JsonNode> leaves) {
     if (node.isObject()) {
       for (Map.Entry<String, JsonNode> field : node.properties()) {
-        add(
-            field.getKey().matches("[A-Za-z]\\w*")
-                ? (path.isEmpty() ? "" : path + ".") + field.getKey()
-                : path + "[" + field.getKey() + "]",
-            field.getValue(),
-            leaves);
+        add(path.key(field.getKey()), field.getValue(), leaves);
       }
     } else if (node.isArray()) {
       addElements(path, node, leaves);
     } else if (!node.isNull() && !node.isMissingNode()) {
-      leaves.put(path, node.asText());
+      leaves.accept(path, node);
     }
   }
 
-  private static void addElements(String path, JsonNode list, Map<String, String> leaves) {
+  private static void addElements(
+      FieldPath path, JsonNode list, BiConsumer<FieldPath, JsonNode> leaves) {
     List<JsonNode> elements = new ArrayList<>();
     list.forEach(elements::add);
     if (elements.stream().noneMatch(JsonNode::isContainerNode)) {
       if (!elements.isEmpty()) {
-        leaves.put(path, elements.stream().map(JsonNode::asText).toList().toString());
+        leaves.accept(path, list);
       }
       return;
     }
@@ -72,10 +83,7 @@ public final class JsonLeaves {
             == elements.size();
     for (int i = 0; i < elements.size(); i++) {
       add(
-          path
-              + "["
-              + (areNamed ? elements.get(i).path("name").asText() : Integer.toString(i))
-              + "]",
+          path.element(areNamed ? elements.get(i).path("name").asText() : Integer.toString(i)),
           elements.get(i),
           leaves);
     }
@@ -90,24 +98,20 @@ public final class JsonLeaves {
         .toList();
   }
 
-  /** Returns a text such as {@code 320Mi → 400Mi}; null stands for no value. */
-  public static String change(@Nullable String before, @Nullable String after, boolean isSecret) {
-    if (!isSecret
-        && before != null
-        && after != null
-        && Math.max(before.length(), after.length()) > MAX_VALUE_LENGTH) {
-      int same = Arrays.mismatch(before.toCharArray(), after.toCharArray());
-      if (same > CONTEXT) {
-        return "…"
-            + shown(before.substring(same - CONTEXT), false)
-            + " → …"
-            + shown(after.substring(same - CONTEXT), false);
-      }
-    }
-    return shown(before, isSecret) + " → " + shown(after, isSecret);
-  }
-
-  private static String shown(@Nullable String value, boolean isSecret) {
-    return value == null ? NONE : isSecret ? Secrets.MASK : PrintableText.of(value);
+  /** Returns the values that differ between two documents, in the order of their paths. */
+  public static List<ValueChange> changes(
+      Map<FieldPath, Value> before, Map<FieldPath, Value> after) {
+    return Stream.concat(before.keySet().stream(), after.keySet().stream())
+        .filter(path -> !Objects.equals(before.get(path), after.get(path)))
+        .distinct()
+        .sorted(Comparator.comparing(FieldPath::unquoted).thenComparing(FieldPath::toString))
+        .map(
+            path ->
+                new ValueChange(
+                    ValueChange.Kind.FIELD,
+                    path,
+                    Optional.ofNullable(before.get(path)),
+                    Optional.ofNullable(after.get(path))))
+        .toList();
   }
 }

@@ -6,7 +6,10 @@ import dev.slipway.core.plan.ListenerEndpoints;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
 import dev.slipway.kubernetes.internal.observe.BrokerListeners;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -33,16 +36,15 @@ public record ListenerChanges(
   /**
    * Lists the changes that brokers will receive, including those whose addresses aren't known yet.
    */
-  public List<Change> all() {
+  public List<ChangeItem> all() {
     return Stream.of(awaited(), changed(), differing()).flatMap(List::stream).toList();
   }
 
-  private List<Change> differing() {
+  private List<ChangeItem> differing() {
     return differences.entrySet().stream()
         .map(
             broker ->
-                new Change(
-                    Action.PATCH, "Pod " + plan.broker(broker.getKey()).name(), broker.getValue()))
+                change(plan.broker(broker.getKey()), ChangeReason.DESCRIBED.of(broker.getValue())))
         .toList();
   }
 
@@ -85,20 +87,20 @@ public record ListenerChanges(
     return false;
   }
 
-  private List<Change> awaited() {
-    List<Change> awaited = new ArrayList<>();
+  private List<ChangeItem> awaited() {
+    List<ChangeItem> awaited = new ArrayList<>();
     for (BrokerPlan broker : plan.brokers()) {
       for (ListenerEndpoints listener : broker.listeners()) {
         if (listener.advertised().comesLater()) {
-          awaited.add(change(broker, "advertise " + listener.advertised() + " once that is known"));
+          awaited.add(change(broker, ChangeReason.ADDRESS_AWAITED.of(listener.advertised())));
         }
       }
     }
     return awaited;
   }
 
-  private List<Change> changed() {
-    List<Change> changed = new ArrayList<>();
+  private List<ChangeItem> changed() {
+    List<ChangeItem> changed = new ArrayList<>();
     if (!plan.listenersChangeLive()) {
       return changed;
     }
@@ -111,26 +113,34 @@ public record ListenerChanges(
       Optional<BrokerListeners> now = Optional.ofNullable(files.get(broker.name()));
       Optional<BrokerListeners> wanted = BrokerListeners.of(broker.config().described()::value);
       if (now.isPresent() && wanted.isPresent() && !now.equals(wanted)) {
-        changed.add(
-            change(
-                broker,
-                only("open", wanted.get(), now.get())
-                    + only("close", now.get(), wanted.get())
-                    + "advertise "
-                    + wanted.get()));
+        changed.add(change(broker, effect(now.get(), wanted.get())));
       }
     }
     return changed;
   }
 
-  private static Change change(BrokerPlan broker, String effect) {
-    return new Change(Action.PATCH, "Pod " + broker.name(), "it will " + effect);
+  private ChangeItem change(BrokerPlan broker, Statement effect) {
+    return ChangeItem.of(
+        Action.PATCH, ChangeSubject.node(plan, NodeRole.BROKER, broker.name()), effect);
   }
 
-  /** Lists the listeners that only {@code one} has, as the beginning of a sentence. */
-  private static String only(String what, BrokerListeners one, BrokerListeners other) {
+  private static Statement effect(BrokerListeners now, BrokerListeners wanted) {
+    String opened = only(wanted, now);
+    String closed = only(now, wanted);
+    if (opened.isEmpty()) {
+      return closed.isEmpty()
+          ? ChangeReason.ADVERTISES.of(wanted)
+          : ChangeReason.CLOSES.of(closed, wanted);
+    }
+    return closed.isEmpty()
+        ? ChangeReason.OPENS.of(opened, wanted)
+        : ChangeReason.OPENS_AND_CLOSES.of(opened, closed, wanted);
+  }
+
+  /** Lists the listeners that only {@code one} has. */
+  private static String only(BrokerListeners one, BrokerListeners other) {
     List<String> only = new ArrayList<>(one.bound().keySet());
     only.removeAll(other.bound().keySet());
-    return only.isEmpty() ? "" : what + " " + String.join(" and ", only) + ", ";
+    return String.join(" and ", only);
   }
 }

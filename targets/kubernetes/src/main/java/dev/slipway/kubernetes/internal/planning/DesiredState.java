@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,13 +37,12 @@ public record DesiredState(RenderedPlan rendered, ClusterSpec goal, List<Stage> 
   }
 
   /** Adds the description of the remaining stages to the changes of this one. */
-  public Changes withStages(Changes own) {
-    return new Changes(
-        Stream.concat(
-                own.steps().stream(),
-                remaining(!own.isEmpty()).stream()
-                    .flatMap(stage -> stage.description().stream())
-                    .distinct())
-            .toList());
+  public List<ChangeStep> withStages(List<ChangeStep> own) {
+    return Stream.concat(
+            own.stream(),
+            remaining(!own.isEmpty()).stream()
+                .flatMap(stage -> stage.description().stream())
+                .distinct())
+        .toList();
   }
 }

@@ -5,9 +5,14 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject.Part;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +21,6 @@ import java.util.stream.Stream;
 
 /** Describes the phases of a migration to KRaft, or of its rollback. */
 final class MigrationChanges {
-  private static final String REVERSIBLE = "; a rollback is possible";
 
   private MigrationChanges() {}
 
@@ -29,7 +33,7 @@ final class MigrationChanges {
         Map.of(),
         true,
         phase.map(MigrationChanges::restarts).orElse(Set.of()),
-        phase.map(MigrationChanges::risks).orElse(List.of()));
+        phase.map(begun -> risks(begun, changes(begun, spec))).orElse(List.of()));
   }
 
   private static Set<NodeRole> restarts(Phase phase) {
@@ -41,70 +45,61 @@ final class MigrationChanges {
     };
   }
 
-  private static List<Risk> risks(Phase phase) {
+  private static List<ChangeRisk> risks(Phase phase, List<ChangeItem> changes) {
     return switch (phase) {
-      case FINALIZATION ->
-          List.of(
-              new Risk(
-                  Risk.Kind.IRREVERSIBLE,
-                  "the migration to KRaft is finalized, so a rollback to ZooKeeper is no longer possible"));
+      case FINALIZATION -> List.of(ChangeRisk.ofChanges(RiskCode.FINALIZED_MIGRATION, changes));
       case CONTROLLER_REMOVAL ->
-          List.of(
-              new Risk(
-                  Risk.Kind.DELETES_DATA,
-                  "the volumes of the controllers are deleted, if ZooKeeper has their metadata"));
+          List.of(ChangeRisk.ofChanges(RiskCode.DELETED_CONTROLLER_VOLUMES, changes));
       case CONTROLLERS, DUAL_WRITE, KRAFT_BROKERS, BROKER_ROLLBACK -> List.of();
     };
   }
 
   /** Returns the step of the phase of a specification; empty if it has none. */
-  static List<Step> of(ClusterSpec stage) {
+  static List<ChangeStep> of(ClusterSpec stage) {
     return MigrationSpec.phaseOf(stage).stream()
-        .map(phase -> new Step(Step.Kind.MIGRATE, phase.name(), changes(phase, stage)))
+        .map(phase -> new ChangeStep(Step.Kind.MIGRATE, phase.name(), changes(phase, stage)))
         .toList();
   }
 
-  private static List<Change> changes(Phase phase, ClusterSpec stage) {
+  private static List<ChangeItem> changes(Phase phase, ClusterSpec stage) {
     return switch (phase) {
       case CONTROLLERS ->
           List.of(
-              new Change(
+              ChangeItem.of(
                   Action.CREATE,
-                  "controllers",
-                  "they wait for the brokers, and no node restarts" + REVERSIBLE));
+                  Part.NEW_CONTROLLERS,
+                  ChangeReason.CONTROLLERS_WAIT.of(),
+                  ChangeReason.REVERSIBLE.of()));
       case DUAL_WRITE ->
-          List.of(restartBrokers("the controllers then copy the metadata" + REVERSIBLE));
-      case KRAFT_BROKERS -> List.of(restartBrokers("they run in KRaft mode" + REVERSIBLE));
+          restartBrokers(ChangeReason.METADATA_COPIED.of(), ChangeReason.REVERSIBLE.of());
+      case KRAFT_BROKERS ->
+          restartBrokers(ChangeReason.KRAFT_MODE.of(), ChangeReason.REVERSIBLE.of());
       case FINALIZATION ->
           Stream.concat(
                   Stream.of(
-                      new Change(
-                          Action.RESTART,
-                          "all controllers",
-                          "they stop writing to ZooKeeper; no rollback is possible from here on")),
+                      ChangeItem.of(
+                          Action.RESTART, Part.CONTROLLERS, ChangeReason.MIGRATION_FINALIZED.of())),
                   ZooKeeperResizer.number(stage).stream()
                       .map(
                           servers ->
-                              new Change(
+                              ChangeItem.of(
                                   Action.REMOVE,
-                                  "ZooKeeper",
-                                  "Kafka no longer uses it; its volumes are kept")))
+                                  Part.ZOOKEEPER,
+                                  ChangeReason.ZOOKEEPER_UNUSED.of())))
               .toList();
-      case BROKER_ROLLBACK -> List.of(restartBrokers("they use ZooKeeper again"));
+      case BROKER_ROLLBACK -> restartBrokers(ChangeReason.ZOOKEEPER_MODE.of());
       case CONTROLLER_REMOVAL ->
           List.of(
-              new Change(
+              ChangeItem.of(
                   Action.REMOVE,
-                  "controllers and their volumes",
-                  "ZooKeeper has the metadata; the volumes stay if the controllers' metadata differs from it"),
-              new Change(
-                  Action.RESTART,
-                  "brokers with settings of the migration",
-                  "they get their former settings"));
+                  Part.CONTROLLERS_AND_VOLUMES,
+                  ChangeReason.CONTROLLERS_UNUSED.of()),
+              ChangeItem.of(
+                  Action.RESTART, Part.MIGRATING_BROKERS, ChangeReason.FORMER_SETTINGS.of()));
     };
   }
 
-  private static Change restartBrokers(String why) {
-    return new Change(Action.RESTART, "all brokers", why);
+  private static List<ChangeItem> restartBrokers(Cause... causes) {
+    return List.of(ChangeItem.of(Action.RESTART, Part.BROKERS, causes));
   }
 }

@@ -6,8 +6,11 @@ import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,20 +40,20 @@ final class SecurityMigration implements StagedChange {
     if (first == last) {
       return List.of();
     }
-    Step restarts = restarts(Math.abs(last - first), last);
-    List<Step> description =
+    ChangeStep restarts = restarts(Math.abs(last - first), last);
+    List<ChangeStep> description =
         last > 0
             ? List.of(restarts)
             : List.of(
                 restarts,
-                new Step(
+                new ChangeStep(
                     Step.Kind.UNSECURE,
                     "",
                     List.of(
-                        new Change(
+                        ChangeItem.of(
                             Action.REMOVE,
-                            "TLS, authentication and permissions",
-                            "the specification lacks secured(...)"))));
+                            ChangeSubject.Part.SECURITY,
+                            ChangeReason.NOT_SECURED.of()))));
     return Stream.concat(
             IntStream.iterate(first, number -> number != last, number -> number + direction)
                 .mapToObj(
@@ -106,17 +109,18 @@ final class SecurityMigration implements StagedChange {
     return security;
   }
 
-  private static Step restarts(int count, int last) {
-    return new Step(
+  private static ChangeStep restarts(int count, int last) {
+    String protocol = last == 0 ? "plaintext" : "TLS";
+    return new ChangeStep(
         Step.Kind.REPEAT,
         "",
         List.of(
-            new Change(
+            ChangeItem.of(
                 Action.RESTART,
-                "all nodes",
-                (count == 1 ? "once more" : count + " more times")
-                    + ", one node at a time, until they use "
-                    + (last == 0 ? "plaintext" : "TLS")
-                    + "; clients of a listener whose protocol changes need other settings")));
+                ChangeSubject.Part.NODES,
+                count == 1
+                    ? ChangeReason.LAST_SECURITY_STAGE.of(protocol)
+                    : ChangeReason.SECURITY_STAGES.of(count, protocol),
+                ChangeReason.OTHER_CLIENT_SETTINGS.of())));
   }
 }

@@ -2,8 +2,8 @@ package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +26,11 @@ import java.util.stream.Stream;
  */
 public record Stage(
     UnaryOperator<ClusterSpec> spec,
-    List<Step> description,
+    List<ChangeStep> description,
     Map<String, String> completion,
     boolean restartsTimeLimit,
     Set<NodeRole> restarts,
-    List<Risk> risks) {
+    List<ChangeRisk> risks) {
 
   /** The stage that deploys the goal itself. */
   static Stage last() {

@@ -9,9 +9,13 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,14 +26,7 @@ import java.util.Set;
  * versions run side by side, which requires that all use the older protocol. In the second, they
  * restart with the newer protocol. The specification that was deployed last determines the stage.
  */
-public final class Upgrade implements StagedChange {
-  /** The risk of the last step of an upgrade. */
-  public static final Risk FINALIZED =
-      new Risk(
-          Risk.Kind.IRREVERSIBLE,
-          "the upgrade is finalized, so the former version of Kafka can't run again");
-
-  Upgrade() {}
+final class Upgrade implements StagedChange {
 
   /** Returns the specification of the first stage, or the given one if a single stage is enough. */
   static ClusterSpec firstStage(ClusterSpec wanted, Optional<ClusterSpec> deployed) {
@@ -82,15 +79,13 @@ public final class Upgrade implements StagedChange {
         || completed.filter(stage -> stage.kafka().version().equals(version)).isPresent()) {
       return List.of();
     }
-    Change restart =
-        new Change(
-            Action.RESTART,
-            "all brokers",
-            "to use the protocol of Kafka " + version + ", once every broker runs that version");
+    ChangeItem restart =
+        ChangeItem.of(
+            Action.RESTART, ChangeSubject.Part.BROKERS, ChangeReason.NEW_PROTOCOL.of(version));
     return List.of(
         new Stage(
             spec -> firstStage(spec, facts.deployed()),
-            List.of(new Step(Step.Kind.FINISH, "the upgrade", List.of(restart))),
+            List.of(new ChangeStep(Step.Kind.FINISH, "the upgrade", List.of(restart))),
             Map.of(
                 "upgrade",
                 "every broker runs Kafka "
@@ -98,7 +93,7 @@ public final class Upgrade implements StagedChange {
                     + "; they restart once more, to use its protocol"),
             false,
             Set.of(NodeRole.BROKER),
-            List.of(FINALIZED)),
+            List.of(ChangeRisk.ofChanges(RiskCode.FINALIZED_UPGRADE, List.of(restart)))),
         Stage.last());
   }
 }

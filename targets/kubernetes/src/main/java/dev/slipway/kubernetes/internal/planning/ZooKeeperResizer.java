@@ -7,8 +7,11 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import java.util.Collections;
@@ -41,11 +44,9 @@ public final class ZooKeeperResizer implements StagedChange {
     if (first == last) {
       return List.of();
     }
-    Change later =
-        new Change(
-            Action.PATCH,
-            "ZooKeeper",
-            "it will have " + last + " servers, which are added or removed one at a time");
+    ChangeItem later =
+        ChangeItem.of(
+            Action.PATCH, ChangeSubject.Part.ZOOKEEPER, ChangeReason.OTHER_SERVERS.of(last));
     return Stream.concat(
             IntStream.iterate(
                     first,
@@ -55,7 +56,7 @@ public final class ZooKeeperResizer implements StagedChange {
                     servers ->
                         new Stage(
                             spec -> with(servers, spec),
-                            List.of(new Step(Step.Kind.REPEAT, "", List.of(later))),
+                            List.of(new ChangeStep(Step.Kind.REPEAT, "", List.of(later))),
                             Map.of("servers", "ZooKeeper has " + servers + " servers now"),
                             false,
                             Set.of(NodeRole.ZOOKEEPER, NodeRole.BROKER),

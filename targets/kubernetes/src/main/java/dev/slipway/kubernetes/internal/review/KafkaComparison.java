@@ -6,22 +6,29 @@ import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ExistingZooKeeper;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.MissingProviderException;
-import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.apply.DeltaTexts;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.KafkaChanges;
+import dev.slipway.kubernetes.internal.change.NotCompared;
+import dev.slipway.kubernetes.internal.change.NotCompared.Kind;
+import dev.slipway.kubernetes.internal.change.NotCompared.Obstacle;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
@@ -34,14 +41,12 @@ import dev.slipway.kubernetes.internal.step.TopicValidation;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,28 +55,28 @@ import java.util.stream.Stream;
  * with the listeners that they have. What can't be read is taken from the deployed plan, and named.
  */
 final class KafkaComparison {
-  private static final String ALL = "topics, settings and users";
+
   private static final int MAX_NAMES = 5;
-  private static final int MAX_TOPICS = 30;
 
   private final DeployContext context;
   private final Difference difference;
   private final Optional<ClusterPlan> deployed;
   private final ClusterPlan goal;
-  private final List<String> notCompared = new ArrayList<>();
+  private final List<NotCompared> notCompared = new ArrayList<>();
   private final Map<String, String> settings = new TreeMap<>();
 
   /** The values of running brokers that an interrupted deployment has replaced in their files. */
   private final Map<String, String> untilRestart = new TreeMap<>();
 
-  private final List<Change> certificates = new ArrayList<>();
-  private final List<Change> refusals = new ArrayList<>();
+  private final List<ChangeItem> certificates = new ArrayList<>();
+  private final List<ChangeItem> refusals = new ArrayList<>();
   private Map<Integer, String> addresses = Map.of();
   private List<Delta> topics;
   private List<Delta> users;
 
-  private boolean hasFailed;
-  private final Set<String> outdated = new TreeSet<>();
+  /** The settings that brokers report with other values than their planned files, by broker. */
+  private final Map<String, List<Delta>> outdated = new TreeMap<>();
+
   private final Map<String, String> interrupted = new TreeMap<>();
   private final boolean restartsAllBrokers;
   private Optional<BrokerProtocol> unfinalized = Optional.empty();
@@ -116,9 +121,7 @@ final class KafkaComparison {
         new KafkaComparison(context, difference, deployed, goal, restartsAllBrokers);
     if (difference.lacksState()) {
       comparison.notCompared.add(
-          "the former specification, since ConfigMap "
-              + OwnerObject.name(goal.name())
-              + " is missing");
+          NotCompared.of(Kind.SPECIFICATION, Obstacle.NO_STATE, OwnerObject.name(goal.name())));
     }
     deployed.filter(comparison::hasStarted).ifPresent(comparison::read);
     return comparison;
@@ -135,12 +138,12 @@ final class KafkaComparison {
 
   /** Checks whether a part is missing that another attempt may be able to read. */
   boolean hasFailed() {
-    return hasFailed;
+    return notCompared.stream().anyMatch(NotCompared::isFailure);
   }
 
   /** Returns the names of the brokers that report other settings than their planned files. */
   Set<String> outdated() {
-    return outdated;
+    return outdated.keySet();
   }
 
   /** Returns the reported version of the cluster's features, if the deployment can raise them. */
@@ -149,89 +152,47 @@ final class KafkaComparison {
   }
 
   /** Returns the risk for the topics that can't keep their minimum while a broker restarts. */
-  Optional<Risk> interruption() {
+  Optional<ChangeRisk> interruption(List<ChangeItem> restarts) {
     List<String> named =
         interrupted.entrySet().stream()
             .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
             .toList();
     return named.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new Risk(
-                Risk.Kind.INTERRUPTS_CLIENTS,
-                "topics refuse records with acks=all while a broker restarts: "
-                    + ShortList.of(named, MAX_TOPICS)));
+        : Optional.of(ChangeRisk.ofChanges(RiskCode.INTERRUPTED_TOPICS, restarts).naming(named));
   }
 
   /** Returns the changes of topics that Kafka would refuse. */
-  List<Change> refusals() {
+  List<ChangeItem> refusals() {
     return refusals;
   }
 
-  List<String> notCompared() {
+  List<NotCompared> notCompared() {
     return notCompared;
   }
 
-  /** Returns the changes as the steps print them. */
-  ConfigurationDrift drift(Optional<SpecChanges> options) {
-    Map<NodeRole, List<String>> ofPods = new EnumMap<>(NodeRole.class);
-    Set<String> dynamic = difference.settings().after().keySet();
-    for (NodeRole role : NodeRole.values()) {
-      List<String> lines = new ArrayList<>();
-      options.ifPresent(
-          changed ->
-              lines.addAll(
-                  changed.ofPods(
-                      role,
-                      name -> dynamic.contains(name) || !hasSetting(role, name),
-                      listenersRestart())));
-      if (role == NodeRole.BROKER) {
-        untilRestart.forEach(
-            (name, value) ->
-                lines.add(
-                    DeltaTexts.of(
-                        Delta.of(
-                            new Subject.Settings(),
-                            name,
-                            value,
-                            goal.brokers().get(0).config().values().get(name)))));
-      }
-      ofPods.put(role, lines);
+  /** Returns the changes as the steps list them. */
+  ConfigurationDrift drift() {
+    Map<String, ChangeItem> ofTopics = KafkaChanges.ofTopics(topics, goal.topics());
+    for (ChangeItem change :
+        deployed.map(before -> PlannedChanges.ofAddedBrokers(before, goal)).orElse(List.of())) {
+      ofTopics.putIfAbsent(
+          change.subject() instanceof ChangeSubject.InKafka topic
+              ? topic.subject().name()
+              : change.subject().text(),
+          change);
     }
-    Map<String, Change> ofTopics = DeltaTexts.ofTopics(topics);
-    deployed.ifPresent(
-        before ->
-            PlannedChanges.ofAddedBrokers(before, goal)
-                .forEach(
-                    (topic, why) ->
-                        ofTopics.putIfAbsent(
-                            topic, new Change(Changes.Action.PATCH, "Topic " + topic, why))));
     return new ConfigurationDrift(
         addresses,
         settings,
         ofTopics,
         security().map(SecurityUpdater::credentialChanges).orElse(List.of()),
-        Stream.concat(certificates.stream(), DeltaTexts.ofUsers(users).stream()).toList(),
-        ofPods);
+        Stream.concat(certificates.stream(), KafkaChanges.ofUsers(users).stream()).toList(),
+        new RestartCauses(context.target(), difference, deployed).of(outdated));
   }
 
   private ClusterPlan plan() {
     return difference.rendered().plan();
-  }
-
-  /**
-   * Checks whether a change of the external listeners can restart the brokers. In a mesh it always
-   * can, since the annotations of the pods may list the listeners' ports.
-   */
-  private boolean listenersRestart() {
-    return Stream.concat(deployed.stream(), Stream.of(goal))
-        .anyMatch(plan -> !plan.listenersChangeLive() || plan.mesh().isPresent());
-  }
-
-  private boolean hasSetting(NodeRole role, String name) {
-    return goal.workload(role)
-        .filter(nodes -> nodes.nodes().get(0).config().value(name).isPresent())
-        .isPresent();
   }
 
   private Optional<SecurityUpdater> security() {
@@ -244,7 +205,7 @@ final class KafkaComparison {
             .collect(Collectors.partitioningBy(broker -> difference.isReady(broker.name())));
     List<BrokerPlan> ready = isReady.getOrDefault(true, List.of());
     if (ready.isEmpty()) {
-      fail(ALL + ", since no broker is ready");
+      skip(Kind.KAFKA, Obstacle.NO_READY_BROKER);
       return;
     }
     try (KubernetesAccess access = new KubernetesAccess(context.target(), running);
@@ -255,17 +216,14 @@ final class KafkaComparison {
           .allMatch(
               broker ->
                   access.advertised(running.interBrokerListener().port(), broker.id()).isEmpty())) {
-        fail(
-            ALL + ", since the brokers don't respond, or this account may not forward their ports");
+        skip(Kind.KAFKA, Obstacle.NO_RESPONSE);
         return;
       }
-      attempt(ALL, () -> readThrough(access, planned));
+      attempt(Kind.KAFKA, () -> readThrough(access, planned));
       List<String> unready =
           isReady.getOrDefault(false, List.of()).stream().map(BrokerPlan::name).toList();
       if (!unready.isEmpty()) {
-        notCompared.add(
-            "advertised addresses, certificates and the settings of single brokers, since brokers aren't ready: "
-                + ShortList.of(unready, MAX_NAMES));
+        skip(Kind.SINGLE_BROKERS, Obstacle.UNREADY_BROKERS, ShortList.of(unready, MAX_NAMES));
       }
     }
   }
@@ -274,34 +232,34 @@ final class KafkaComparison {
     ClusterPlan running = access.plan();
     boolean keepsListeners = keepsListeners(running);
     try (ClusterAdmin admin = access.admin()) {
-      attempt("topics", () -> readTopics(running, admin));
-      attempt("settings", () -> readSettings(running, admin));
-      attempt("topics that restarts interrupt", () -> readInterruptions(running, admin));
+      attempt(Kind.TOPICS, () -> readTopics(running, admin));
+      attempt(Kind.SETTINGS, () -> readSettings(running, admin));
+      attempt(Kind.INTERRUPTED_TOPICS, () -> readInterruptions(running, admin));
       attempt(
-          "versions",
+          Kind.VERSIONS,
           () -> unfinalized = RunningVersions.unfinalized(goal, admin, difference.changesImage()));
       if (SecurityUpdater.isSecured(running) && SecurityUpdater.isSecured(plan())) {
         attempt(
-            "users",
+            Kind.USERS,
             () -> users = security().orElseThrow().userChanges(planned, admin, keepsListeners));
         if (!keepsListeners) {
-          notCompared.add("passwords, since the listeners change");
+          skip(Kind.PASSWORDS, Obstacle.OTHER_LISTENERS);
         }
       } else if (running.spec().security().isPresent() && !SecurityUpdater.isSecured(running)) {
-        notCompared.add("users, since a change between plaintext and TLS is unfinished");
+        skip(Kind.USERS, Obstacle.UNFINISHED_SECURITY);
       }
       if (keepsListeners
           && difference.of(Step.Kind.SERVICES).isEmpty()
           && difference.brokersAreReady()) {
         attempt(
-            "certificates",
+            Kind.CERTIFICATES,
             () ->
                 security()
                     .ifPresent(
                         security ->
                             certificates.addAll(security.certificateChanges(planned, admin))));
         attempt(
-            "advertised addresses",
+            Kind.ADDRESSES,
             () ->
                 addresses =
                     new ListenerMetadata(planned, context.requests())
@@ -326,7 +284,7 @@ final class KafkaComparison {
         .outdated(admin, broker -> brokers.contains(broker) && difference.isReady(broker))
         .forEach(
             (broker, deltas) -> {
-              outdated.add(broker);
+              outdated.put(broker, deltas);
               // The summary has the changes of the specification already.
               deltas.stream()
                   .filter(
@@ -343,7 +301,7 @@ final class KafkaComparison {
             .filter(
                 broker ->
                     restartsAllBrokers
-                        || outdated.contains(broker.name())
+                        || outdated.containsKey(broker.name())
                         || difference.outdated().contains(broker.name()))
             .map(BrokerPlan::id)
             .toList();
@@ -379,22 +337,23 @@ final class KafkaComparison {
           .forEach(
               refusal ->
                   refusals.add(
-                      new Change(
-                          Changes.Action.REFUSE, "Topic " + refusal.topic(), refusal.reason())));
+                      ChangeItem.of(
+                          Action.REFUSE,
+                          ChangeSubject.topic(refusal.topic()),
+                          ChangeReason.DESCRIBED.of(PrintableText.escaped(refusal.reason())))));
     }
   }
 
-  private void attempt(String part, Runnable read) {
+  private void attempt(Kind part, Runnable read) {
     try {
       context.requests().run(read);
     } catch (IllegalStateException | MissingProviderException e) {
-      fail(part + ": " + e.getMessage());
+      skip(part, Obstacle.FAILED_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 
-  private void fail(String partAndReason) {
-    hasFailed = true;
-    notCompared.add(partAndReason);
+  private void skip(Kind part, Obstacle obstacle, Object... arguments) {
+    notCompared.add(NotCompared.of(part, obstacle, arguments));
   }
 
   /** Checks whether the running brokers have the listeners of the next stage. */

@@ -1,9 +1,10 @@
 package dev.slipway.kubernetes.internal.review;
 
-import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
-import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +15,17 @@ import java.util.stream.Collectors;
 
 /** Finds the pods that other NetworkPolicies shut out, and the listeners that they open to all. */
 final class NetworkPolicyRisks {
-  private static final int MAX_NAMES = 10;
 
   private NetworkPolicyRisks() {}
 
-  static List<Risk> of(NetworkPolicySpec before, NetworkPolicySpec after) {
-    List<Risk> risks = new ArrayList<>();
+  /**
+   * Returns the risks of a change.
+   *
+   * @param options the changed options of the policies
+   */
+  static List<ChangeRisk> of(
+      NetworkPolicySpec before, NetworkPolicySpec after, List<Delta> options) {
+    List<ChangeRisk> risks = new ArrayList<>();
     Map<String, List<NetworkPeerSpec>> former = byListener(before);
     byListener(after)
         .forEach(
@@ -27,18 +33,16 @@ final class NetworkPolicyRisks {
                 shutOut(
                         "listener " + listener,
                         Objects.requireNonNullElse(former.remove(listener), List.of()),
-                        peers)
+                        peers,
+                        options)
                     .ifPresent(risks::add));
     former
         .keySet()
         .forEach(
             listener ->
-                risks.add(
-                    new Risk(
-                        Risk.Kind.WEAKENS_SECURITY,
-                        "NetworkPolicies admit every pod to listener " + listener)));
+                risks.add(ChangeRisk.ofDeltas(RiskCode.UNRESTRICTED_LISTENER, options, listener)));
     if (!before.scrapers().equals(after.scrapers())) {
-      shutOut("the metrics", before.scrapers(), after.scrapers()).ifPresent(risks::add);
+      shutOut("the metrics", before.scrapers(), after.scrapers(), options).ifPresent(risks::add);
     }
     return risks;
   }
@@ -50,8 +54,8 @@ final class NetworkPolicyRisks {
                 peer -> peer.listener().orElse("client"), TreeMap::new, Collectors.toList()));
   }
 
-  private static Optional<Risk> shutOut(
-      String port, List<NetworkPeerSpec> before, List<NetworkPeerSpec> after) {
+  private static Optional<ChangeRisk> shutOut(
+      String port, List<NetworkPeerSpec> before, List<NetworkPeerSpec> after, List<Delta> options) {
     List<NetworkPeerSpec> denied =
         before.stream()
             .filter(peer -> after.stream().noneMatch(wider -> includes(wider, peer)))
@@ -60,14 +64,9 @@ final class NetworkPolicyRisks {
       return Optional.empty();
     }
     return Optional.of(
-        new Risk(
-            Risk.Kind.INTERRUPTS_CLIENTS,
-            before.isEmpty()
-                ? "NetworkPolicies admit only these pods to " + port + ": " + text(after)
-                : "NetworkPolicies no longer admit all of these pods to "
-                    + port
-                    + ": "
-                    + text(denied)));
+        before.isEmpty()
+            ? ChangeRisk.ofDeltas(RiskCode.RESTRICTED_PORT, options, port).naming(texts(after))
+            : ChangeRisk.ofDeltas(RiskCode.DENIED_PODS, options, port).naming(texts(denied)));
   }
 
   private static boolean includes(NetworkPeerSpec wider, NetworkPeerSpec peer) {
@@ -76,18 +75,16 @@ final class NetworkPolicyRisks {
         && peer.podLabels().entrySet().containsAll(wider.podLabels().entrySet());
   }
 
-  private static String text(List<NetworkPeerSpec> peers) {
-    return ShortList.of(
-        peers.stream()
-            .map(
-                peer ->
-                    "pods"
-                        + (peer.podLabels().isEmpty() ? "" : " with " + peer.podLabels())
-                        + peer.namespace().map(name -> " in namespace " + name).orElse("")
-                        + (peer.namespaceLabels().isEmpty()
-                            ? ""
-                            : " in namespaces with " + peer.namespaceLabels()))
-            .toList(),
-        MAX_NAMES);
+  private static List<String> texts(List<NetworkPeerSpec> peers) {
+    return peers.stream()
+        .map(
+            peer ->
+                "pods"
+                    + (peer.podLabels().isEmpty() ? "" : " with " + peer.podLabels())
+                    + peer.namespace().map(name -> " in namespace " + name).orElse("")
+                    + (peer.namespaceLabels().isEmpty()
+                        ? ""
+                        : " in namespaces with " + peer.namespaceLabels()))
+        .toList();
   }
 }

@@ -14,6 +14,10 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,16 +130,19 @@ public final class PlannedChanges {
   }
 
   /** Returns how added brokers change the topics that the specification doesn't have. */
-  public static Map<String, String> ofAddedBrokers(ClusterPlan deployed, ClusterPlan next) {
+  public static List<ChangeItem> ofAddedBrokers(ClusterPlan deployed, ClusterPlan next) {
     int before = deployed.brokers().size();
     int after = next.brokers().size();
-    Map<String, String> changes = new TreeMap<>();
+    List<ChangeItem> changes = new ArrayList<>();
     if (after <= before) {
       return changes;
     }
-    changes.put(
-        ClusterPlan.PROBE_TOPIC, "partitions " + before + " → " + after + ", one for each broker");
-    BiConsumer<String, String> grow =
+    changes.add(
+        ChangeItem.of(
+            Action.PATCH,
+            ChangeSubject.topic(ClusterPlan.PROBE_TOPIC),
+            ChangeReason.PARTITION_PER_BROKER.of(before, after)));
+    BiConsumer<ChangeSubject, String> grow =
         (topic, setting) -> {
           Optional<String> former = deployed.brokers().get(0).config().value(setting);
           next.brokers()
@@ -148,16 +154,22 @@ public final class PlannedChanges {
                       former.isPresent() && !SettingValues.areSame(setting, former.get(), value))
               .ifPresent(
                   value ->
-                      changes.put(
-                          topic, "replicas " + former.get() + " → " + value + ", if it exists"));
+                      changes.add(
+                          ChangeItem.of(
+                              Action.PATCH,
+                              topic,
+                              ChangeReason.REPLICAS_IF_EXISTING.of(former.get(), value))));
         };
-    PartitionReplicas.OF_KAFKA.forEach(grow);
+    PartitionReplicas.OF_KAFKA.forEach(
+        (topic, setting) -> grow.accept(ChangeSubject.topic(topic), setting));
     if (before == 1) {
-      grow.accept("created by any client", "default.replication.factor");
+      grow.accept(ChangeSubject.Part.TOPICS_OF_CLIENTS, "default.replication.factor");
     } else if (!minimum(deployed).equals(minimum(next))) {
-      changes.put(
-          "created by any client",
-          "gets more replicas if its replication factor is between 2 and the new min.insync.replicas");
+      changes.add(
+          ChangeItem.of(
+              Action.PATCH,
+              ChangeSubject.Part.TOPICS_OF_CLIENTS,
+              ChangeReason.REPLICAS_FOR_MINIMUM.of()));
     }
     return changes;
   }

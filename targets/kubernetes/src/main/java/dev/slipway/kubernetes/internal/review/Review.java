@@ -1,23 +1,24 @@
 package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.problem.Severity;
-import dev.slipway.kubernetes.change.ChangedValue;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.change.Summary;
-import dev.slipway.kubernetes.internal.apply.DeltaTexts;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.change.ChangeDigest;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.change.OptionChanges;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.image.PatchRecord;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.observe.ClusterSecrets;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
@@ -40,12 +41,8 @@ import dev.slipway.kubernetes.render.SecretSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,8 +55,6 @@ import java.util.stream.Stream;
 public final class Review {
   /** The end of an approval for which a part of the running Kafka couldn't be read. */
   public static final String PARTIAL = "-partial";
-
-  private static final int APPROVAL_LENGTH = 20;
 
   private final DeployContext context;
   private final TargetContext target;
@@ -97,7 +92,7 @@ public final class Review {
   }
 
   /** Returns the changes, with those that would be refused. */
-  Changes changes(Preconditions preconditions) {
+  ChangeSet changes(Preconditions preconditions) {
     // Without the state, the brokers are expected to have the planned listeners.
     Optional<ClusterPlan> running =
         deployed.or(() -> Optional.of(goal).filter(planned -> difference.lacksState()));
@@ -111,64 +106,61 @@ public final class Review {
                 .anyMatch(later -> later.restarts().contains(NodeRole.BROKER)));
     Difference compared =
         difference
-            .with(kafka.drift(options))
+            .with(kafka.drift())
             .restarting(kafka.outdated())
-            .refusing(preconditions.refusedChanges(difference))
-            .refusing(context.applier().portsOutOfRange(difference.objects().keySet()))
-            .refusing(context.applier().withoutNamespace(difference.objects().keySet()));
-    List<Step> steps = new ArrayList<>(DeploymentSteps.changes(compared).steps());
+            .refusing(ChangeReason.REFUSED_IN_DRY_RUN, preconditions.refusedChanges(difference))
+            .refusing(
+                ChangeReason.DESCRIBED,
+                context.applier().portsOutOfRange(difference.objects().keySet()))
+            .refusing(
+                ChangeReason.DESCRIBED,
+                context.applier().withoutNamespace(difference.objects().keySet()));
+    List<ChangeStep> steps = new ArrayList<>(DeploymentSteps.changes(compared).steps());
 
     NodeRacks.of(target, goal)
         .filter(racks -> deployed.isPresent())
         .map(NodeRacks::changes)
         .filter(changes -> !changes.isEmpty())
-        .ifPresent(changes -> steps.add(new Step(Step.Kind.OBJECTS, "for racks", changes)));
+        .ifPresent(changes -> steps.add(new ChangeStep(Step.Kind.OBJECTS, "for racks", changes)));
     if (!kafka.refusals().isEmpty()) {
-      steps.add(new Step(Step.Kind.TOPICS, "", kafka.refusals()));
+      steps.add(new ChangeStep(Step.Kind.TOPICS, "", kafka.refusals()));
     }
     finalization(kafka).ifPresent(steps::add);
     List<Stage> stages = stage.remaining(!steps.isEmpty());
-    List<Step> all = stage.withStages(new Changes(steps)).steps();
-    return new Changes(
+    List<ChangeStep> all = stage.withStages(steps);
+    return new ChangeSet(
         all,
-        new Summary(
-            options
-                .map(changed -> changed.linesWith(kafka.deltas()))
-                .orElseGet(
-                    () -> running.isEmpty() ? SpecOutline.ofNewCluster(goal.spec()) : List.of()),
-            restarts(compared, stages),
-            running.isEmpty()
-                ? List.of()
-                : Stream.of(
-                        deployed
-                            .map(
-                                before ->
-                                    SpecRisks.of(
-                                        before, goal, options.orElseThrow(), kafka.deltas()))
-                            .orElseGet(() -> DeltaRisks.of(kafka.deltas())),
-                        new StepRisks(compared, all, stages).all(),
-                        kafka.interruption().stream().toList())
-                    .flatMap(List::stream)
-                    .toList(),
-            approval(all) + (kafka.hasFailed() ? PARTIAL : ""),
-            kafka.notCompared(),
-            values(kafka)),
+        options
+            .map(changed -> changed.changesWith(kafka.deltas()))
+            .orElseGet(
+                () ->
+                    running.isEmpty() ? SpecOutline.ofNewCluster(goal.spec()) : OptionChanges.NONE),
+        kafka.deltas(),
+        restarts(compared, stages),
+        running.isEmpty()
+            ? List.of()
+            : Stream.of(
+                    deployed
+                        .map(
+                            before ->
+                                SpecRisks.of(before, goal, options.orElseThrow(), kafka.deltas()))
+                        .orElseGet(() -> DeltaRisks.of(kafka.deltas())),
+                    new StepRisks(compared, all, stages).all(),
+                    kafka.interruption(StepRisks.restarts(all, NodeRole.BROKER::equals)).stream()
+                        .toList())
+                .flatMap(List::stream)
+                .toList(),
+        kafka.notCompared(),
+        approval(all) + (kafka.hasFailed() ? PARTIAL : ""),
+
         // The plan after a migration also has the errors that its phases have made obsolete.
         goal.warnings().stream()
             .filter(problem -> problem.severity() == Severity.WARNING)
             .toList());
   }
 
-  private List<ChangedValue> values(KafkaComparison kafka) {
-    List<Delta> deltas = new ArrayList<>(kafka.deltas());
-    difference.objects().values().forEach(object -> deltas.addAll(object.deltas()));
-    return options
-        .map(changed -> changed.valuesWith(deltas))
-        .orElseGet(() -> DeltaTexts.asValues(deltas));
-  }
-
   /** Returns the step that raises the features of a cluster that has KRaft or gets it. */
-  private Optional<Step> finalization(KafkaComparison kafka) {
+  private Optional<ChangeStep> finalization(KafkaComparison kafka) {
     if (target.options().transition().holdsBeforeFinalizing()
         || !(goal.quorum() instanceof QuorumPlan.Kraft)) {
       return Optional.empty();
@@ -191,20 +183,25 @@ public final class Review {
         .or(() -> present)
         .map(
             used ->
-                new Step(
+                new ChangeStep(
                     Step.Kind.FINALIZE,
                     "the upgrade",
                     List.of(
-                        new Change(
+                        ChangeItem.of(
                             Action.PATCH,
-                            "metadata.version and other features",
-                            JsonLeaves.change(used, next.orElseThrow().toString(), false)
-                                + "; holdBeforeFinalizing() skips this step, so that you can downgrade"))));
+                            ChangeSubject.Part.FEATURES,
+                            ChangeReason.OTHER_FEATURES.of(used, next.orElseThrow()),
+                            ChangeReason.CAN_BE_HELD.of()))));
   }
 
-  /** Counts the pods that restart in any stage, also those that a later stage removes. */
-  private int restarts(Difference compared, List<Stage> stages) {
-    Set<String> pods = new HashSet<>(compared.outdated());
+  /** Returns the pods that restart in any stage, also those that a later stage removes. */
+  private Set<ResourceRef> restarts(Difference compared, List<Stage> stages) {
+    Set<ResourceRef> pods = new HashSet<>();
+    for (NodeRole role : NodeRole.values()) {
+      pods(stage.plan(), role).stream()
+          .filter(pod -> compared.outdated().contains(pod.name()))
+          .forEach(pods::add);
+    }
     // A ZooKeeper server that is removed restarts first if it leads.
     goal.workload(NodeRole.ZOOKEEPER)
         .ifPresent(
@@ -214,11 +211,12 @@ public final class Review {
                         pod ->
                             pod.matches(Pattern.quote(servers.name()) + "-\\d+")
                                 && !PodNames.nodes(goal).contains(pod))
-                    .forEach(pods::add));
+                    .forEach(
+                        pod -> pods.add(ResourceRef.pod(servers.identity().namespace(), pod))));
     for (Stage next : stages) {
       for (NodeRole role : next.restarts()) {
-        pods.addAll(PodNames.nodes(goal, role));
-        deployed.ifPresent(before -> pods.addAll(PodNames.nodes(before, role)));
+        pods.addAll(pods(goal, role));
+        deployed.ifPresent(before -> pods.addAll(pods(before, role)));
       }
     }
     if (deployed.isPresent() && !goal.listenersChangeLive()) {
@@ -228,27 +226,30 @@ public final class Review {
               broker ->
                   broker.listeners().stream()
                       .anyMatch(listener -> listener.advertised().comesLater()))
-          .forEach(broker -> pods.add(broker.name()));
+          .forEach(
+              broker ->
+                  pods.add(
+                      ResourceRef.pod(PodNames.namespace(goal, NodeRole.BROKER), broker.name())));
     }
-    return pods.size();
+    return pods;
+  }
+
+  private static List<ResourceRef> pods(ClusterPlan plan, NodeRole role) {
+    return PodNames.nodes(plan, role).stream()
+        .map(pod -> ResourceRef.pod(PodNames.namespace(plan, role), pod))
+        .toList();
   }
 
   /** Returns a digest of the steps, of both specifications, and of the objects. */
-  private String approval(List<Step> steps) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      Stream.of(
-              Stream.of(goal.spec()).map(target.providers().json()::write),
-              deployed.stream().map(before -> target.providers().json().write(before.spec())),
-              difference.observed().all(StatefulSet.class).map(set -> set.getMetadata().getUid()),
-              difference.objects().keySet().stream().flatMap(this::content),
-              steps.stream().map(Step::toString))
-          .flatMap(texts -> texts)
-          .forEach(text -> digest.update((text + "\n").getBytes(StandardCharsets.UTF_8)));
-      return HexFormat.of().formatHex(digest.digest()).substring(0, APPROVAL_LENGTH);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("This JVM has no SHA-256. Check its security providers.", e);
-    }
+  private String approval(List<ChangeStep> steps) {
+    return ChangeDigest.of(
+        Stream.of(
+                Stream.of(goal.spec()).map(target.providers().json()::write),
+                deployed.stream().map(before -> target.providers().json().write(before.spec())),
+                difference.observed().all(StatefulSet.class).map(set -> set.getMetadata().getUid()),
+                difference.objects().keySet().stream().flatMap(this::content))
+            .flatMap(texts -> texts),
+        steps);
   }
 
   /** Returns the digest of an object. A new cluster gets a random id, so only its patches count. */
@@ -263,7 +264,7 @@ public final class Review {
   }
 
   /** Returns the changes that a deployment would make, with those that would be refused. */
-  public static Changes diff(ClusterSpec spec, TargetContext target) {
+  public static ChangeSet diff(ClusterSpec spec, TargetContext target) {
     try (RequestExecutor requests = new RequestExecutor()) {
       DeployContext context = DeployContext.of(spec, target, requests);
       Preconditions preconditions = new Preconditions(context);
@@ -276,7 +277,7 @@ public final class Review {
   }
 
   /** Returns the changes of a difference that is read already. */
-  public static Changes of(
+  public static ChangeSet of(
       DeployContext context,
       Preconditions preconditions,
       DesiredState stage,

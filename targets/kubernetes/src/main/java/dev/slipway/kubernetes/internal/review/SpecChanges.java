@@ -4,79 +4,87 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Reason;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.model.SecuritySpec;
-import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.ChangedValue;
-import dev.slipway.kubernetes.internal.apply.DeltaTexts;
+import dev.slipway.kubernetes.internal.change.KafkaChanges;
+import dev.slipway.kubernetes.internal.change.OptionChanges;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.OptionChange;
+import dev.slipway.kubernetes.internal.detail.Value;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The options in which two specifications differ. */
 public final class SpecChanges {
   private static final ObjectReader TREES = new ObjectMapper().reader();
-  private static final Pattern ELEMENT =
-      Pattern.compile("(kafka\\.topics|security\\.users|listeners)\\[[^]]*]");
-  private static final Pattern SETTING = Pattern.compile("\\.settings[.\\[]([^]]*)]?$");
 
-  private static final Pattern DURATION =
-      Pattern.compile("PT(?=\\d)(\\d{1,9}H)?(\\d{1,2}M)?(\\d{1,2}(\\.\\d{1,9})?S)?");
+  private static final FieldPath TOPICS = FieldPath.of("kafka", "topics");
+  private static final FieldPath LISTENERS = FieldPath.of("listeners");
+  private static final FieldPath PATIENCE = FieldPath.of("monitoring", "prometheus", "patience");
 
-  /** The name of a secured listener, which the paths of its other options have. */
-  private static final Pattern LISTENER_NAME =
-      Pattern.compile("security\\.listeners\\[[^]]*]\\.name");
+  /** The lists of which an added or removed element is one change. */
+  private static final List<FieldPath> LISTS =
+      List.of(TOPICS, FieldPath.of("security", "users"), LISTENERS);
+
+  /** The options whose type is a duration. */
+  static final Set<FieldPath> DURATIONS =
+      Set.of(
+          FieldPath.of("kafka", "pod", "gracePeriod"),
+          FieldPath.of("quorum", "pod", "gracePeriod"),
+          FieldPath.of("migration", "controllers", "pod", "gracePeriod"),
+          FieldPath.of("monitoring", "prometheus", "retention"),
+          FieldPath.of("monitoring", "prometheus", "interval"),
+          PATIENCE);
 
   /** The options that the line of an added part has. */
-  private static final Pattern OUTLINED =
-      Pattern.compile(
-          "listeners.*|mesh\\.kind|monitoring\\.(nodes|dashboards|prometheus\\.storage\\.(kind|size))");
+  private static final List<FieldPath> OUTLINED =
+      List.of(
+          LISTENERS,
+          FieldPath.of("mesh", "kind"),
+          FieldPath.of("monitoring", "nodes"),
+          FieldPath.of("monitoring", "dashboards"),
+          FieldPath.of("monitoring", "prometheus", "storage", "kind"),
+          FieldPath.of("monitoring", "prometheus", "storage", "size"));
 
-  /** The number of brokers from which the default numbers of replicas stay the same. */
-  private static final int MAX_DEFAULT_REPLICAS = 3;
+  private final Map<FieldPath, Value> before;
+  private final Map<FieldPath, Value> after;
 
-  private final Map<String, String> before;
-  private final Map<String, String> after;
-  private final List<String> paths;
-  private final ClusterSpec deployed;
-  private final ClusterSpec next;
+  /** The options that differ, with their secrets. */
+  private final List<ValueChange> options;
 
-  /** The lines of the optional parts that only one specification has, by their paths. */
-  private final Map<String, String> parts = new LinkedHashMap<>();
+  /** The optional parts that only one specification has. */
+  private final List<OptionChange.OfPart> parts = new ArrayList<>();
 
-  private final Map<String, String> defaults;
+  private final Map<FieldPath, Value> defaults;
 
   /** Compares the deployed specification with the next one. */
   public SpecChanges(ClusterSpec deployed, ClusterSpec next, SpecJson json) {
     before = leaves(deployed, json);
     after = leaves(next, json);
-    this.deployed = deployed;
-    this.next = next;
-    Map<String, String> former = SpecOutline.optionalParts(deployed);
+    Map<FieldPath, String> former = SpecOutline.optionalParts(deployed);
     SpecOutline.optionalParts(next)
         .forEach(
-            (path, description) -> {
+            (path, outline) -> {
               if (former.remove(path) == null) {
-                parts.put(path, SpecOutline.added(path, description));
+                parts.add(new OptionChange.OfPart(path, true, outline, List.of()));
               }
             });
-    former.keySet().forEach(path -> parts.put(path, path + " is left out"));
+    former.keySet().forEach(path -> parts.add(new OptionChange.OfPart(path, false, "", List.of())));
     defaults =
         parts.isEmpty()
             ? Map.of()
@@ -88,16 +96,19 @@ public final class SpecChanges {
                     .monitoring(MonitoringSpec.builder().consumerLag().prometheus().build())
                     .build(),
                 json);
-    // A secret that can't be read is unknown.
-    paths =
-        JsonLeaves.differing(before, after).stream()
-            .filter(path -> !Secrets.MASK.equals(before.get(path)) || !after.containsKey(path))
-            .toList();
+    options =
+        JsonLeaves.changes(before, after).stream().filter(option -> !isUnknown(option)).toList();
   }
 
-  private static Map<String, String> leaves(ClusterSpec spec, SpecJson json) {
+  private static Map<FieldPath, Value> leaves(ClusterSpec spec, SpecJson json) {
     try {
-      return JsonLeaves.of(TREES.readTree(json.write(spec)).path("spec"));
+      Map<FieldPath, Value> leaves =
+          JsonLeaves.byPath(TREES.readTree(json.write(spec)).path("spec"));
+      for (FieldPath path : DURATIONS) {
+        leaves.computeIfPresent(
+            path, (same, value) -> new Value(value.text(), Value.Type.DURATION));
+      }
+      return leaves;
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
           "Slipway can't read the JSON that it wrote for the specification. Please report this bug.",
@@ -105,222 +116,134 @@ public final class SpecChanges {
     }
   }
 
+  /** Checks whether an option is a secret whose deployed value can't be read. */
+  private static boolean isUnknown(ValueChange option) {
+    return isSecret(option.path())
+        && option.after().isPresent()
+        && option.before().filter(value -> Secrets.isMasked(value.text())).isPresent();
+  }
+
+  private static boolean isSecret(FieldPath path) {
+    return (path.name(-3).equals("pod") && path.name(-2).equals("environment"))
+        || (path.name(-2).equals("settings") && Secrets.isSecret(path.name(-1)));
+  }
+
+  private static ValueChange masked(ValueChange option) {
+    return option.maskedIf(isSecret(option.path()));
+  }
+
   /**
-   * Returns a line for each option. A topic, user or listener that only one of them has is one
+   * Returns the options that differ. A topic, user or listener that only one of them has is one
    * line.
    */
-  public List<String> lines() {
-    return lines(path -> true, SpecChanges::line);
+  public OptionChanges changes() {
+    return changes(topic -> false);
   }
 
-  private List<String> lines(Predicate<String> which, Function<Delta, String> line) {
-    return Stream.concat(
-            parts.entrySet().stream()
-                .filter(part -> which.test(part.getKey()) && !isInPart(part.getKey()))
-                .map(Map.Entry::getValue),
-            paths.stream()
-                .filter(which)
-                .filter(path -> !followsFromPart(path) && !LISTENER_NAME.matcher(path).matches())
-                .map(this::delta)
-                .distinct()
-                .map(line))
-        .toList();
+  /** Returns the options, and says which added topics aren't among those that Kafka creates. */
+  public OptionChanges changesWith(List<Delta> inKafka) {
+    Set<String> created =
+        inKafka.stream()
+            .filter(KafkaChanges::createsTopic)
+            .map(delta -> delta.subject().name())
+            .collect(Collectors.toSet());
+    return changes(topic -> !created.contains(topic));
   }
 
-  private boolean isInPart(String path) {
-    return parts.keySet().stream().anyMatch(part -> path.startsWith(part + "."));
+  private OptionChanges changes(Predicate<String> topicExists) {
+    return new OptionChanges(
+        Stream.<OptionChange>concat(
+                parts.stream().filter(part -> !isInPart(part.path())),
+                options.stream()
+                    .filter(option -> !followsFromPart(option) && !isNameOfListener(option.path()))
+                    .map(option -> line(option, topicExists))
+                    .distinct())
+            .toList(),
+        options.stream().map(SpecChanges::masked).toList());
+  }
+
+  private boolean isInPart(FieldPath path) {
+    return parts.stream()
+        .anyMatch(part -> path.size() > part.path().size() && path.startsWith(part.path()));
   }
 
   /** Checks whether the line of an added or removed part says enough about one of its options. */
-  private boolean followsFromPart(String path) {
-    String value = after.get(path);
+  private boolean followsFromPart(ValueChange option) {
+    FieldPath path = option.path();
     return isInPart(path)
-        && (value == null || value.equals(defaults.get(path)) || OUTLINED.matcher(path).matches());
+        && (option.after().isEmpty()
+            || option.after().get().equals(defaults.get(path))
+            || OUTLINED.stream().anyMatch(path::startsWith));
+  }
+
+  /** Checks for the name of a secured listener, which the paths of its other options have. */
+  private static boolean isNameOfListener(FieldPath path) {
+    return path.is("security", "listeners", path.name(2), "name");
+  }
+
+  private OptionChange line(ValueChange option, Predicate<String> topicExists) {
+    Optional<ValueChange> element = element(option.path());
+    if (element.isEmpty()) {
+      FieldPath path =
+          option.path().equals(PATIENCE) ? PATIENCE.first(2).property("alertAfter") : option.path();
+      return new OptionChange.OfValue(masked(option).at(path), List.of());
+    }
+    FieldPath path = element.get().path();
+    boolean isAdded = element.get().after().isPresent();
+    List<Cause> consequences = new ArrayList<>();
+    if (path.startsWith(TOPICS) && !isAdded) {
+      consequences.add(ChangeReason.TOPIC_STAYS.of());
+    } else if (path.startsWith(TOPICS) && topicExists.test(path.name(-1))) {
+      consequences.add(ChangeReason.TOPIC_EXISTS.of());
+    }
+    return new OptionChange.OfPart(path, isAdded, "", List.copyOf(consequences));
+  }
+
+  /**
+   * Returns the topic, user or listener of an option, with its name as the value, if only one
+   * specification has it.
+   */
+  private Optional<ValueChange> element(FieldPath option) {
+    return LISTS.stream()
+        .filter(list -> option.startsWith(list) && option.isElement(list.size()))
+        .findFirst()
+        .map(list -> option.first(list.size() + 1))
+        .map(
+            path ->
+                new ValueChange(
+                    ValueChange.Kind.FIELD,
+                    path,
+                    Optional.ofNullable(before.get(path.property("name"))),
+                    Optional.ofNullable(after.get(path.property("name")))))
+        .filter(element -> element.before().isPresent() != element.after().isPresent());
   }
 
   /**
    * Returns a delta for each option, and one for each topic, user or listener that is added or
-   * removed.
+   * removed. The values aren't masked.
    */
   public List<Delta> deltas() {
-    return paths.stream().map(this::delta).distinct().toList();
+    return deltas(options.stream());
   }
 
-  private Delta delta(String path) {
-    Matcher element = ELEMENT.matcher(path);
-    if (element.lookingAt()) {
-      String name = element.group() + ".name";
-      if (before.containsKey(name) != after.containsKey(name)) {
-        return Delta.of(new Subject.Options(), element.group(), before.get(name), after.get(name));
-      }
-    }
-    return Delta.of(new Subject.Options(), path, before.get(path), after.get(path));
+  /** Returns the deltas of one option of the cluster, such as {@code mesh}, and of those in it. */
+  List<Delta> deltasOf(String name) {
+    List<Delta> deltas = deltas(options.stream().filter(option -> option.path().startsWith(name)));
+    // A part without options has no values.
+    return deltas.isEmpty() ? List.of(Delta.of(new Subject.Options(), name, null, null)) : deltas;
   }
 
-  /** Returns the lines, and says which added topics aren't among those that Kafka creates. */
-  public List<String> linesWith(List<Delta> inKafka) {
-    Set<String> created =
-        inKafka.stream()
-            .filter(
-                delta ->
-                    delta.subject() instanceof Subject.Topic
-                        && delta.path().equals(Subject.Topic.WHOLE))
-            .map(delta -> delta.subject().name())
-            .collect(Collectors.toSet());
-    return lines(
-        path -> true,
-        delta ->
-            line(delta)
-                + (isWholeTopic(delta)
-                        && delta.after().filter(name -> !created.contains(name)).isPresent()
-                    ? "; the topic exists already, and keeps its records and other settings"
-                    : ""));
-  }
-
-  /** Returns both values of each option, and then those of other deltas. */
-  public List<ChangedValue> valuesWith(List<Delta> others) {
-    return Stream.concat(
-            paths.stream()
-                .map(
-                    path ->
-                        new ChangedValue(
-                            "specification", path, value(before, path), value(after, path))),
-            DeltaTexts.asValues(others).stream())
+  private List<Delta> deltas(Stream<ValueChange> some) {
+    return some.map(option -> element(option.path()).orElse(option))
+        .map(
+            option ->
+                new Delta(
+                    new Subject.Options(),
+                    option.path().toString(),
+                    option.before().map(Value::text),
+                    option.after().map(Value::text),
+                    Reason.DIFFERS))
+        .distinct()
         .toList();
-  }
-
-  private static Optional<String> value(Map<String, String> options, String path) {
-    return Optional.ofNullable(options.get(path))
-        .map(value -> isSecret(path) ? Secrets.MASK : value);
-  }
-
-  private static boolean isWholeTopic(Delta delta) {
-    return delta.path().startsWith("kafka.topics") && ELEMENT.matcher(delta.path()).matches();
-  }
-
-  private static boolean isSecret(String path) {
-    Matcher setting = SETTING.matcher(path);
-    return path.contains(".pod.environment")
-        || (setting.find() && Secrets.isSecret(setting.group(1)));
-  }
-
-  private static String line(Delta delta) {
-    String path = delta.path();
-    if (!ELEMENT.matcher(path).matches()) {
-      return path.replace("prometheus.patience", "prometheus.alertAfter")
-          + " "
-          + JsonLeaves.change(
-              delta.before().map(value -> readable(path, value)).orElse(null),
-              delta.after().map(value -> readable(path, value)).orElse(null),
-              isSecret(path));
-    }
-    if (delta.after().isPresent()) {
-      return path + " is added";
-    }
-    return path + " is left out" + (isWholeTopic(delta) ? "; the topic stays in Kafka" : "");
-  }
-
-  private static String readable(String path, String value) {
-    if (value.isEmpty()) {
-      return "\"\"";
-    }
-    return DURATION.matcher(value).matches() && !SETTING.matcher(path).find()
-        ? Quantities.duration(Duration.parse(value))
-        : value;
-  }
-
-  /**
-   * Returns the changed options that can restart the pods of a role, without the path to these
-   * nodes.
-   *
-   * @param needsNoRestart tests for the settings that these nodes change while they run, or don't
-   *     have
-   * @param listenersRestart whether a change of the external listeners can restart the brokers
-   */
-  public List<String> ofPods(
-      NodeRole role, Predicate<String> needsNoRestart, boolean listenersRestart) {
-    Pattern ofOthers = Pattern.compile(String.join("|", withoutRestart(role)));
-    String prefix =
-        role == NodeRole.BROKER ? "^kafka\\.(resources\\.)?" : "^quorum\\.(resources\\.)?";
-    List<String> reasons = new ArrayList<>();
-    lines(
-            path ->
-                !ofOthers.matcher(path).lookingAt()
-                    && (listenersRestart || !path.startsWith("listeners"))
-                    && canRestart(path, needsNoRestart),
-            SpecChanges::line)
-        .forEach(
-            line ->
-                reasons.add(
-                    line.replaceFirst(prefix, "").replaceFirst("^(\\S+ is added): .*", "$1")));
-    if (hasMetrics(deployed) != hasMetrics(next)) {
-      reasons.add(
-          (reasons.isEmpty() ? "to " : "and to ")
-              + (hasMetrics(next) ? "add" : "remove")
-              + " the metrics "
-              + (role == NodeRole.ZOOKEEPER ? "provider" : "agent"));
-    }
-    return reasons;
-  }
-
-  private boolean canRestart(String path, Predicate<String> needsNoRestart) {
-    if (path.startsWith("monitoring")) {
-      return hasMetrics(deployed) && hasMetrics(next);
-    }
-    if (path.equals("kafka.brokers")) {
-      return Math.min(deployed.kafka().brokers(), next.kafka().brokers()) < MAX_DEFAULT_REPLICAS;
-    }
-    Matcher setting = SETTING.matcher(path);
-    return !(path.startsWith("kafka.")
-        && after.containsKey(path)
-        && setting.find()
-        && needsNoRestart.test(setting.group(1)));
-  }
-
-  private static boolean hasMetrics(ClusterSpec spec) {
-    return spec.monitoring().filter(MonitoringSpec::nodes).isPresent();
-  }
-
-  /** Returns a regular expression for the path of each option that restarts no pod of a role. */
-  static List<String> withoutRestart(NodeRole role) {
-    Stream<String> ofAll =
-        Stream.of(
-            "kafka.topics",
-            "security.users",
-            "security.acls",
-            "security.quotas",
-            "security.deleteOtherUsers",
-            "clients",
-            "labels",
-            "annotations",
-            "monitoring.prometheus",
-            "monitoring.consumerLag",
-            "monitoring.dashboards",
-            "monitoring.operator",
-            "monitoring.scrapers",
-            "networkPolicies",
-            "\\w+.storage",
-            "\\w+.pod.claimAnnotations");
-    Stream<String> ofRole =
-        switch (role) {
-          case BROKER ->
-              Stream.of(
-                  "quorum.resources",
-                  "quorum.placement",
-                  "quorum.pod",
-                  "quorum.settings",
-                  "quorum.version",
-                  "quorum.image");
-          case CONTROLLER ->
-              Stream.of(
-                  "listeners",
-                  "kafka.resources",
-                  "kafka.placement",
-                  "kafka.pod",
-                  "kafka.rackLabel",
-                  "kafka.jmx");
-          case ZOOKEEPER -> Stream.of("listeners", "kafka", "monitoring.agent");
-        };
-    return Stream.concat(ofAll, ofRole).map(path -> path.replace(".", "\\.")).toList();
   }
 }

@@ -10,6 +10,9 @@ import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.kubernetes.internal.change.OptionChanges;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.OptionChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,48 +26,57 @@ public final class SpecOutline {
   private SpecOutline() {}
 
   /** Returns the lines of the summary for a new cluster. */
-  public static List<String> ofNewCluster(ClusterSpec spec) {
-    Map<String, String> parts = new LinkedHashMap<>();
+  public static OptionChanges ofNewCluster(ClusterSpec spec) {
+    Map<FieldPath, String> parts = new LinkedHashMap<>();
     parts.put(
-        "kafka",
+        FieldPath.of("kafka"),
         nodes(spec.kafka().brokers(), "broker", spec.kafka())
             + ", version "
             + spec.kafka().version());
-    parts.put("quorum", quorum(spec));
+    parts.put(FieldPath.of("quorum"), quorum(spec));
     parts.put(
-        "kafka.topics",
+        FieldPath.of("kafka", "topics"),
         ShortList.of(spec.kafka().topics().stream().map(TopicSpec::name).toList(), MAX_NAMES));
     parts.values().removeIf(String::isEmpty);
     parts.putAll(optionalParts(spec));
-    parts.keySet().removeIf(path -> path.startsWith("monitoring."));
-    return parts.entrySet().stream().map(part -> added(part.getKey(), part.getValue())).toList();
-  }
-
-  static String added(String path, String description) {
-    return path + " is added" + (description.isEmpty() ? "" : ": " + description);
+    parts.keySet().removeIf(path -> path.startsWith("monitoring") && path.size() > 1);
+    return new OptionChanges(
+        parts.entrySet().stream()
+            .<OptionChange>map(
+                part -> new OptionChange.OfPart(part.getKey(), true, part.getValue(), List.of()))
+            .toList(),
+        List.of());
   }
 
   /** Returns the descriptions of the optional parts by their paths, each before the parts in it. */
-  static Map<String, String> optionalParts(ClusterSpec spec) {
-    Map<String, String> parts = new LinkedHashMap<>();
+  static Map<FieldPath, String> optionalParts(ClusterSpec spec) {
+    Map<FieldPath, String> parts = new LinkedHashMap<>();
     spec.listeners()
         .forEach(
             listener ->
-                parts.put("listeners[" + listener.name() + "]", listener.exposure().kind()));
+                parts.put(
+                    FieldPath.of("listeners").element(listener.name()),
+                    listener.exposure().kind()));
     spec.security()
         .ifPresent(
-            security -> parts.put("security", Quantities.count(security.users().size(), "user")));
-    spec.mesh().ifPresent(mesh -> parts.put("mesh", mesh.kind()));
-    spec.networkPolicies().ifPresent(policies -> parts.put("networkPolicies", ""));
+            security ->
+                parts.put(
+                    FieldPath.of("security"), Quantities.count(security.users().size(), "user")));
+    spec.mesh().ifPresent(mesh -> parts.put(FieldPath.of("mesh"), mesh.kind()));
+    spec.networkPolicies().ifPresent(policies -> parts.put(FieldPath.of("networkPolicies"), ""));
     spec.monitoring()
         .ifPresent(
             monitoring -> {
-              parts.put("monitoring", monitoring(monitoring));
-              monitoring.consumerLag().ifPresent(lag -> parts.put("monitoring.consumerLag", ""));
+              parts.put(FieldPath.of("monitoring"), monitoring(monitoring));
+              monitoring
+                  .consumerLag()
+                  .ifPresent(lag -> parts.put(FieldPath.of("monitoring", "consumerLag"), ""));
               monitoring
                   .prometheus()
                   .ifPresent(
-                      server -> parts.put("monitoring.prometheus", volume(server.storage())));
+                      server ->
+                          parts.put(
+                              FieldPath.of("monitoring", "prometheus"), volume(server.storage())));
             });
     return parts;
   }

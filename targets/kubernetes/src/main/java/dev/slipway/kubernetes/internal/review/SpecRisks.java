@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
-import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ExposureSpec;
@@ -10,7 +10,9 @@ import dev.slipway.core.model.MeshSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
-import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,21 +20,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the risks of a change of the plan, on any target. */
 public final class SpecRisks {
-  private static final int MAX_NAMES = 10;
+
   private final ClusterPlan deployed;
   private final ClusterPlan next;
-  private final List<Risk> risks = new ArrayList<>();
+  private final SpecChanges changes;
+  private final List<ChangeRisk> risks = new ArrayList<>();
 
-  private SpecRisks(ClusterPlan deployed, ClusterPlan next) {
+  private SpecRisks(ClusterPlan deployed, ClusterPlan next, SpecChanges changes) {
     this.deployed = deployed;
     this.next = next;
+    this.changes = changes;
   }
 
   /** Returns the risks of a change that is only compared with the deployed plan. */
-  public static List<Risk> of(ClusterPlan deployed, ClusterPlan next, SpecJson json) {
+  public static List<ChangeRisk> of(ClusterPlan deployed, ClusterPlan next, SpecJson json) {
     return of(
         deployed,
         next,
@@ -45,9 +50,9 @@ public final class SpecRisks {
    *
    * @param inKafka the changes of topics, settings and users
    */
-  public static List<Risk> of(
+  public static List<ChangeRisk> of(
       ClusterPlan deployed, ClusterPlan next, SpecChanges changes, List<Delta> inKafka) {
-    SpecRisks all = new SpecRisks(deployed, next);
+    SpecRisks all = new SpecRisks(deployed, next, changes);
     all.addListenerRisks();
     all.addSecurityRisks();
     deployed
@@ -57,7 +62,11 @@ public final class SpecRisks {
             before ->
                 next.spec()
                     .networkPolicies()
-                    .ifPresent(after -> all.risks.addAll(NetworkPolicyRisks.of(before, after))));
+                    .ifPresent(
+                        after ->
+                            all.risks.addAll(
+                                NetworkPolicyRisks.of(
+                                    before, after, changes.deltasOf("networkPolicies")))));
     List<Delta> options = new ArrayList<>(changes.deltas());
     if (deployed.spec().quorum().getClass() != next.spec().quorum().getClass()) {
       // A migration copies the metadata, and has risks of its own.
@@ -68,59 +77,67 @@ public final class SpecRisks {
     if (deployed.spec().security().isPresent() != next.spec().security().isPresent()) {
       // The options of secured(...) come and go with it, also those that the user has not typed.
       options.removeIf(option -> option.path().startsWith("security."));
-      all.risks.add(
-          new Risk(
-              Risk.Kind.INTERRUPTS_CLIENTS,
-              "clients may need other credentials, since secured(...) is "
-                  + (next.spec().security().isPresent() ? "added" : "left out")));
+      all.add(
+          next.spec().security().isPresent()
+              ? RiskCode.CREDENTIALS_REQUIRED
+              : RiskCode.CREDENTIALS_REMOVED,
+          "security");
     }
     all.risks.addAll(DeltaRisks.of(Stream.concat(inKafka.stream(), options.stream()).toList()));
     return all.risks;
   }
 
-  private void add(Risk.Kind kind, String what, List<String> items) {
-    if (!items.isEmpty()) {
-      risks.add(new Risk(kind, what + ShortList.of(items, MAX_NAMES)));
-    }
+  private void add(RiskCode code, String option) {
+    risks.add(ChangeRisk.ofDeltas(code, changes.deltasOf(option)));
+  }
+
+  /** Returns the risk of a listener, whose cause has its protocols before and after the change. */
+  private static ChangeRisk ofListener(
+      RiskCode code, String name, @Nullable ListenerPlan before, @Nullable ListenerPlan after) {
+    Delta cause =
+        Delta.of(
+            new Subject.Options(),
+            FieldPath.of("listeners").element(name).toString(),
+            before == null ? null : before.security().protocol(),
+            after == null ? null : after.security().protocol());
+    return ChangeRisk.ofDeltas(code, List.of(cause), name);
   }
 
   private void addListenerRisks() {
     Map<String, ListenerPlan> after = ofClients(next);
-    List<String> others = new ArrayList<>();
-    List<String> weaker = new ArrayList<>();
+    List<ChangeRisk> weaker = new ArrayList<>();
     ofClients(deployed)
         .forEach(
             (name, former) -> {
               ListenerPlan listener = after.remove(name);
               if (listener == null) {
-                others.add(name + " is removed");
+                risks.add(ofListener(RiskCode.REMOVED_LISTENER, name, former, null));
                 return;
               }
               if (!authentications(listener).containsAll(authentications(former))
                   || !former.security().protocol().equals(listener.security().protocol())
                   || former.security() instanceof ListenerSecurity.GivenSasl
                       != listener.security() instanceof ListenerSecurity.GivenSasl) {
-                others.add(name + " gets another protocol");
+                risks.add(ofListener(RiskCode.OTHER_PROTOCOL, name, former, listener));
               } else if (former.port() != listener.port()
                   || !exposure(deployed, name).equals(exposure(next, name))) {
-                others.add(name + " may get other addresses");
+                risks.add(ofListener(RiskCode.MOVED_LISTENER, name, former, listener));
               }
               if (isOpen(listener) && !isOpen(former)) {
-                weaker.add(name + " loses authentication");
+                weaker.add(ofListener(RiskCode.REMOVED_AUTHENTICATION, name, former, listener));
               } else if (isOpen(listener) && listener.opensOutside() && !former.opensOutside()) {
-                weaker.add(name + " is opened to the outside without authentication");
+                weaker.add(ofListener(RiskCode.OPEN_LISTENER, name, former, listener));
               }
               if (former.security().encrypts() && !listener.security().encrypts()) {
-                weaker.add(name + " loses encryption");
+                weaker.add(ofListener(RiskCode.REMOVED_ENCRYPTION, name, former, listener));
               }
             });
     after.values().stream()
         .filter(listener -> listener.opensOutside() && isOpen(listener))
         .forEach(
             listener ->
-                weaker.add(listener.name() + " is opened to the outside without authentication"));
-    add(Risk.Kind.INTERRUPTS_CLIENTS, "", others.stream().map(text -> "listener " + text).toList());
-    add(Risk.Kind.WEAKENS_SECURITY, "", weaker.stream().map(text -> "listener " + text).toList());
+                weaker.add(ofListener(RiskCode.OPEN_LISTENER, listener.name(), null, listener)));
+    risks.addAll(weaker);
   }
 
   private static Map<String, ListenerPlan> ofClients(ClusterPlan plan) {
@@ -148,37 +165,34 @@ public final class SpecRisks {
 
   private void addSecurityRisks() {
     if (deployed.spec().mesh().isPresent() && next.spec().mesh().isEmpty()) {
-      risks.add(new Risk(Risk.Kind.WEAKENS_SECURITY, "the cluster leaves its mesh"));
+      add(RiskCode.LEFT_MESH, "mesh");
     } else if (next.spec().mesh().isPresent()
         && !next.spec()
             .mesh()
             .map(MeshSpec::kind)
             .equals(deployed.spec().mesh().map(MeshSpec::kind))) {
-      risks.add(
-          new Risk(Risk.Kind.INTERRUPTS_CLIENTS, "the mesh denies clients that aren't allowed"));
+      add(RiskCode.JOINED_MESH, "mesh");
     }
-    add(
-        Risk.Kind.INTERRUPTS_CLIENTS,
-        "ServiceAccounts are no longer allowed: ",
+    List<String> removed =
         deployed.spec().clients().stream()
             .filter(client -> !next.spec().clients().contains(client))
             .map(Object::toString)
-            .toList());
+            .toList();
+    if (!removed.isEmpty()) {
+      risks.add(
+          ChangeRisk.ofDeltas(RiskCode.REMOVED_CLIENTS, changes.deltasOf("clients"))
+              .naming(removed));
+    }
     if (deployed.spec().networkPolicies().isPresent()
         != next.spec().networkPolicies().isPresent()) {
-      risks.add(
+      add(
           next.spec().networkPolicies().isPresent()
-              ? new Risk(
-                  Risk.Kind.INTERRUPTS_CLIENTS, "NetworkPolicies deny clients that aren't allowed")
-              : new Risk(
-                  Risk.Kind.WEAKENS_SECURITY,
-                  "networkPolicies(...) is left out: every pod can connect"));
+              ? RiskCode.ADDED_NETWORK_POLICIES
+              : RiskCode.REMOVED_NETWORK_POLICIES,
+          "networkPolicies");
     }
     if (deployed.spec().security().isPresent() && next.spec().security().isEmpty()) {
-      risks.add(
-          new Risk(
-              Risk.Kind.WEAKENS_SECURITY,
-              "secured(...) is left out: TLS, authentication and all permissions are removed"));
+      add(RiskCode.REMOVED_SECURITY, "security");
     }
   }
 }

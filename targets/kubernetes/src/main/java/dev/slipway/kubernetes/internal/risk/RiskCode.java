@@ -19,21 +19,113 @@ public enum RiskCode {
   WIDER_ACCESS(Risk.Kind.WEAKENS_SECURITY, "more clients may get access"),
   REMOVED_DENY_ACLS(Risk.Kind.WEAKENS_SECURITY, "DENY ACLs are removed"),
   ADDED_WIDE_ACLS(
-      Risk.Kind.WEAKENS_SECURITY, "ACLs with a wildcard or for the whole cluster are added");
+      Risk.Kind.WEAKENS_SECURITY, "ACLs with a wildcard or for the whole cluster are added"),
+  FINALIZED_UPGRADE(
+      Risk.Kind.IRREVERSIBLE,
+      "the upgrade is finalized, so the former version of Kafka can't run again",
+      false),
+  FINALIZED_BY_OPERATOR(Risk.Kind.IRREVERSIBLE, "the operator finalizes the upgrade to %s", false),
+  FINALIZED_MIGRATION(
+      Risk.Kind.IRREVERSIBLE,
+      "the migration to KRaft is finalized, so a rollback to ZooKeeper is no longer possible",
+      false),
+  EXPANDED_VOLUMES(Risk.Kind.IRREVERSIBLE, "volumes can't shrink again"),
+  DELETED_NAMESPACES(Risk.Kind.IRREVERSIBLE, "namespaces are deleted with all objects in them"),
+  DELETED_VOLUMES(Risk.Kind.DELETES_DATA, "volumes are deleted"),
+  DELETED_CONTROLLER_VOLUMES(
+      Risk.Kind.DELETES_DATA,
+      "the volumes of the controllers are deleted, if ZooKeeper has their metadata",
+      false),
+  RECORDS_LOST_BY_RESTART(
+      Risk.Kind.DELETES_DATA,
+      "the only broker restarts and has no volume, so all records are lost",
+      false),
+  RECORDS_LOST_BY_STOP(
+      Risk.Kind.DELETES_DATA, "the brokers have no volumes, so all records are lost", false),
+  LOST_METADATA(
+      Risk.Kind.DELETES_DATA,
+      "the only %s restarts and has no volume, so all topics are lost",
+      false),
+  MISSING_TOPICS(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "the only %s restarts and has no volume, so all topics are lost",
+      false),
+  ONLY_BROKER_RESTARTS(Risk.Kind.INTERRUPTS_CLIENTS, "the only broker restarts", false),
+  STOPPED_BROKERS(Risk.Kind.INTERRUPTS_CLIENTS, "all brokers stop", false),
+  INTERRUPTED_TOPICS(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "topics refuse records with acks=all while a broker restarts",
+      false),
+  OFFLINE_TOPICS(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "topics with one replica are offline while their broker restarts",
+      false),
+  OFFLINE_OFFSETS(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "__consumer_offsets has one replica, so consumer groups wait while their coordinator restarts",
+      false),
+  REMOVED_LISTENER(Risk.Kind.INTERRUPTS_CLIENTS, "listener %s is removed", false),
+  OTHER_PROTOCOL(Risk.Kind.INTERRUPTS_CLIENTS, "listener %s gets another protocol", false),
+  MOVED_LISTENER(Risk.Kind.INTERRUPTS_CLIENTS, "listener %s may get other addresses", false),
+  CREDENTIALS_REQUIRED(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "clients may need other credentials, since secured(...) is added",
+      false),
+  CREDENTIALS_REMOVED(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "clients may need other credentials, since secured(...) is left out",
+      false),
+  JOINED_MESH(Risk.Kind.INTERRUPTS_CLIENTS, "the mesh denies clients that aren't allowed", false),
+  REMOVED_CLIENTS(Risk.Kind.INTERRUPTS_CLIENTS, "ServiceAccounts are no longer allowed", false),
+  ADDED_NETWORK_POLICIES(
+      Risk.Kind.INTERRUPTS_CLIENTS, "NetworkPolicies deny clients that aren't allowed", false),
+  RESTRICTED_PORT(
+      Risk.Kind.INTERRUPTS_CLIENTS, "NetworkPolicies admit only these pods to %s", false),
+  DENIED_PODS(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "NetworkPolicies no longer admit all of these pods to %s",
+      false),
+  REMOVED_AUTHENTICATION(Risk.Kind.WEAKENS_SECURITY, "listener %s loses authentication", false),
+  REMOVED_ENCRYPTION(Risk.Kind.WEAKENS_SECURITY, "listener %s loses encryption", false),
+  OPEN_LISTENER(
+      Risk.Kind.WEAKENS_SECURITY,
+      "listener %s is opened to the outside without authentication",
+      false),
+  REMOVED_SECURITY(
+      Risk.Kind.WEAKENS_SECURITY,
+      "secured(...) is left out: TLS, authentication and all permissions are removed",
+      false),
+  LEFT_MESH(Risk.Kind.WEAKENS_SECURITY, "the cluster leaves its mesh", false),
+  REMOVED_NETWORK_POLICIES(
+      Risk.Kind.WEAKENS_SECURITY, "networkPolicies(...) is left out: every pod can connect", false),
+  UNRESTRICTED_LISTENER(
+      Risk.Kind.WEAKENS_SECURITY, "NetworkPolicies admit every pod to listener %s", false),
+  UNDONE_PATCH(Risk.Kind.UNDOES_PATCH, "%s", false);
 
   private final Risk.Kind kind;
   private final String consequence;
+  private final boolean listsCauses;
 
   RiskCode(Risk.Kind kind, String consequence) {
+    this(kind, consequence, true);
+  }
+
+  RiskCode(Risk.Kind kind, String consequence, boolean listsCauses) {
     this.kind = kind;
     this.consequence = consequence;
+    this.listsCauses = listsCauses;
   }
 
   public Risk.Kind kind() {
     return kind;
   }
 
-  /** Returns the consequence as it is printed. */
+  /** Checks whether the text of a risk lists the changes that cause it. */
+  public boolean listsCauses() {
+    return listsCauses;
+  }
+
+  /** Returns the consequence as it is printed, with {@code %s} for each name in it. */
   public String consequence() {
     return consequence;
   }

@@ -2,7 +2,9 @@ package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
@@ -76,32 +78,23 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
   }
 
   /** Lists the settings that running brokers receive, and then those that are deleted. */
-  public List<Change> all() {
+  public List<ChangeItem> all() {
     Map<String, String> changes = new TreeMap<>(after);
     changes.entrySet().removeAll(before.entrySet());
-    List<Change> all = new ArrayList<>();
+    List<ChangeItem> all = new ArrayList<>();
     if (!before.isEmpty()) {
-      changes.forEach(
-          (name, value) ->
-              all.add(
-                  new Change(
-                      Action.PATCH,
-                      "all brokers",
-                      "set "
-                          + name
-                          + "="
-                          + value
-                          + (before.containsKey(name)
-                              ? " (before: " + before.get(name) + ")"
-                              : ""))));
+      changes.keySet().forEach(name -> all.add(change(name)));
     }
     Map<String, String> removed = new TreeMap<>(before);
     removed.keySet().removeAll(after.keySet());
-    removed.forEach(
-        (name, value) ->
-            all.add(
-                new Change(
-                    Action.PATCH, "all brokers", "delete " + name + " (before: " + value + ")")));
+    removed.keySet().forEach(name -> all.add(change(name)));
     return all;
+  }
+
+  private ChangeItem change(String name) {
+    return ChangeItem.of(
+        Action.PATCH,
+        ChangeSubject.Part.BROKERS,
+        ValueChange.ofSetting(ValueChange.Kind.DYNAMIC, name, before.get(name), after.get(name)));
   }
 }

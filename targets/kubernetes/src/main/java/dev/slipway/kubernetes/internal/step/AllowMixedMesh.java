@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
@@ -15,9 +15,9 @@ final class AllowMixedMesh implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return difference.migratesMesh()
-        ? List.of(new Step(Kind.CROSS, difference.mesh(), List.of()))
+        ? List.of(new ChangeStep(Kind.CROSS, difference.mesh(), List.of()))
         : List.of();
   }
 

@@ -4,10 +4,10 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.FirstStarts;
 import dev.slipway.kubernetes.internal.image.DataValidation;
@@ -38,7 +38,7 @@ final class ApplyConfiguration implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.OBJECTS, difference);
   }
 

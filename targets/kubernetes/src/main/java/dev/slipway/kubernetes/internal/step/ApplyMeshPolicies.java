@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
@@ -13,11 +13,11 @@ final class ApplyMeshPolicies implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return DeploymentSteps.step(
         Kind.POLICIES,
         difference.mesh(),
-        difference.of(Kind.POLICIES).stream().map(difference::printed).toList());
+        difference.of(Kind.POLICIES).stream().map(difference::item).toList());
   }
 
   @Override

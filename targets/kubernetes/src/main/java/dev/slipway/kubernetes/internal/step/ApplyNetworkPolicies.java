@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -28,7 +28,7 @@ final class ApplyNetworkPolicies implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.NETWORK_POLICIES, difference);
   }
 

@@ -3,8 +3,8 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.LoadBalancerAwaiter;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
@@ -29,7 +29,7 @@ final class ApplyRoutes implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return DeploymentSteps.objects(Kind.ROUTES, difference);
   }
 

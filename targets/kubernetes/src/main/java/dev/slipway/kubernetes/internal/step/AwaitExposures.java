@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.LoadBalancerAwaiter;
 import dev.slipway.kubernetes.internal.listener.Routes;
@@ -14,7 +15,7 @@ final class AwaitExposures implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return List.of();
   }
 

@@ -5,6 +5,7 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import java.util.List;
@@ -22,7 +23,7 @@ final class AwaitMigrationPhase implements DeploymentStep {
 
   /** Returns no changes, since this step only reads. */
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return List.of();
   }
 

@@ -11,6 +11,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
@@ -38,7 +39,7 @@ final class BeginMigrationPhase implements DeploymentStep {
 
   /** Returns no changes, since the stages describe the phases. */
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return List.of();
   }
 

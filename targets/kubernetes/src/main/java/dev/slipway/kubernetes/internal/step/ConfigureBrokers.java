@@ -4,10 +4,10 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ControllerLook;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
@@ -36,8 +36,8 @@ final class ConfigureBrokers implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
-    List<Change> topics = List.copyOf(difference.drift().topics().values());
+  public List<ChangeStep> changes(Difference difference) {
+    List<ChangeItem> topics = List.copyOf(difference.drift().topics().values());
     return Stream.of(
             DeploymentSteps.step(Kind.SETTINGS, "brokers", difference.settings().all()),
             DeploymentSteps.step(Kind.SETTINGS, "topics", topics))

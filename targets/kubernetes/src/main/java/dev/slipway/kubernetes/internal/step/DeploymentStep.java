@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
@@ -13,7 +14,7 @@ interface DeploymentStep {
   Step.Kind kind();
 
   /** Returns the changes that this step makes; empty if there are none. */
-  List<Step> changes(Difference difference);
+  List<ChangeStep> changes(Difference difference);
 
   /**
    * Checks whether this step has work that {@link #changes} doesn't show, such as that of an

@@ -1,10 +1,10 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,8 +50,8 @@ public final class DeploymentSteps {
   private DeploymentSteps() {}
 
   /** Returns the changes of all steps. */
-  public static Changes changes(Difference difference) {
-    return new Changes(ALL.stream().flatMap(step -> step.changes(difference).stream()).toList());
+  public static ChangeSet changes(Difference difference) {
+    return ChangeSet.of(ALL.stream().flatMap(step -> step.changes(difference).stream()).toList());
   }
 
   /**
@@ -86,17 +86,17 @@ public final class DeploymentSteps {
   /** Returns the titles of the changes of each step, in the order of the steps. */
   static List<List<String>> titles(Difference difference) {
     return ALL.stream()
-        .map(step -> step.changes(difference).stream().map(Step::title).toList())
+        .map(step -> step.changes(difference).stream().map(ChangeStep::title).toList())
         .toList();
   }
 
   /** Returns a step in a list, or an empty list if it has no changes. */
-  static List<Step> step(Kind kind, String subject, List<Change> changes) {
-    return changes.isEmpty() ? List.of() : List.of(new Step(kind, subject, changes));
+  static List<ChangeStep> step(Kind kind, String subject, List<ChangeItem> changes) {
+    return changes.isEmpty() ? List.of() : List.of(new ChangeStep(kind, subject, changes));
   }
 
   /** Returns the step that applies all objects of a kind, or an empty list if there are none. */
-  static List<Step> objects(Kind kind, Difference difference) {
-    return step(kind, "", difference.of(kind).stream().map(difference::printed).toList());
+  static List<ChangeStep> objects(Kind kind, Difference difference) {
+    return step(kind, "", difference.of(kind).stream().map(difference::item).toList());
   }
 }

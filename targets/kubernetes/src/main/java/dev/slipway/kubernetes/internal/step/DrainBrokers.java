@@ -1,9 +1,12 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
@@ -17,7 +20,7 @@ final class DrainBrokers implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     Scaling scaling = difference.scaling();
     return DeploymentSteps.step(
         Kind.DRAIN,
@@ -25,10 +28,11 @@ final class DrainBrokers implements DeploymentStep {
         scaling.leaving().stream()
             .map(
                 broker ->
-                    new Change(
+                    ChangeItem.of(
                         Action.REMOVE,
-                        "Pod " + scaling.pod(broker),
-                        "fewer brokers are specified; its partitions move to the others first"))
+                        ChangeSubject.node(
+                            difference.rendered().plan(), NodeRole.BROKER, scaling.pod(broker)),
+                        ChangeReason.DRAINED.of()))
             .toList());
   }
 

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ final class ExpandVolumes implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return Stream.of(
             DeploymentSteps.step(
                 Kind.OBJECTS, "of volumes", difference.claimAnnotations().changes()),

@@ -1,7 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,12 +17,12 @@ final class IssueCredentials implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return DeploymentSteps.step(
         Kind.CREDENTIALS,
         "",
         Stream.concat(
-                difference.of(Kind.CREDENTIALS).stream().map(difference::printed),
+                difference.of(Kind.CREDENTIALS).stream().map(difference::item),
                 difference.drift().credentials().stream())
             .toList());
   }

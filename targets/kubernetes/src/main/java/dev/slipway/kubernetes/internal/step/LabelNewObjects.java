@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.apply.MetadataPatches;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -25,7 +26,7 @@ final class LabelNewObjects implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return List.of();
   }
 

@@ -172,11 +172,7 @@ public final class Preconditions {
             (object, change) ->
                 Optional.ofNullable(refusals.get(expansion.withoutExpansion(object)))
                     .filter(refusal -> !lacksPermission(object, refusal))
-                    .ifPresent(
-                        refusal ->
-                            refused.put(
-                                object,
-                                change.printed().why() + "; " + ApiServerError.reason(refusal))));
+                    .ifPresent(refusal -> refused.put(object, ApiServerError.reason(refusal))));
     return refused;
   }
 
@@ -301,7 +297,7 @@ public final class Preconditions {
         "Cluster '"
             + planner.spec().name()
             + "': objects that the cluster needs already exist, and belong to another owner",
-        foreign.stream().map(difference::printed).toList(),
+        foreign.stream().map(difference::item).toList(),
         fix);
   }
 

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.setting.TopicProtection;
@@ -15,7 +16,7 @@ final class ProtectTopics implements DeploymentStep {
 
   /** Returns no changes, since {@link ConfigureBrokers} describes them. */
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return List.of();
   }
 

@@ -1,10 +1,11 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.UnusedVolumes;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.RetainedServicePorts;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -26,7 +27,7 @@ final class RemoveObsoleteObjects implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return Stream.of(
             DeploymentSteps.step(Kind.DISCARD, "", removals(true, difference)),
             DeploymentSteps.step(Kind.REMOVE, "obsolete objects", removals(false, difference)))
@@ -34,12 +35,10 @@ final class RemoveObsoleteObjects implements DeploymentStep {
         .toList();
   }
 
-  private static List<Change> removals(boolean ofVolumes, Difference difference) {
+  private static List<ChangeItem> removals(boolean ofVolumes, Difference difference) {
     return difference.leftovers().stream()
         .filter(object -> object instanceof PersistentVolumeClaim == ofVolumes)
-        .map(
-            object ->
-                new Change(Action.REMOVE, Ownership.named(object), "it is no longer specified"))
+        .map(object -> ChangeItem.of(Action.REMOVE, object, ChangeReason.OBSOLETE.of()))
         .toList();
   }
 

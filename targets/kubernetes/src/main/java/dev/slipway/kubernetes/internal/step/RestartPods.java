@@ -1,28 +1,27 @@
 package dev.slipway.kubernetes.internal.step;
 
-import dev.slipway.core.internal.change.Reason;
-import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
-import dev.slipway.kubernetes.internal.apply.DeltaTexts;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.FirstStarts;
 import dev.slipway.kubernetes.internal.difference.OutdatedPods;
 import dev.slipway.kubernetes.internal.image.DataValidation;
-import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
-import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import java.util.ArrayList;
@@ -36,7 +35,6 @@ import java.util.function.Predicate;
  * before brokers. ZooKeeper servers that are to be removed end when the others have restarted.
  */
 final class RestartPods implements DeploymentStep {
-  private static final int MAX_CAUSES = 5;
 
   @Override
   public Kind kind() {
@@ -44,7 +42,7 @@ final class RestartPods implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return difference.rendered().plan().workloads().stream()
         .map(WorkloadPlan::role)
         .flatMap(
@@ -68,43 +66,36 @@ final class RestartPods implements DeploymentStep {
     };
   }
 
-  private static List<Change> restarts(NodeRole role, Difference difference) {
-    RenderedPlan rendered = difference.rendered();
-    List<String> pods = PodNames.nodes(rendered.plan(), role);
-    String loss =
-        rendered.isAloneWithoutVolume(role)
-            ? "; it is the only one and has no volume, so its data is lost"
-            : "";
-    List<String> causes = new ArrayList<>(causes(role, difference));
-    if (difference.metadata().denied().stream()
-        .anyMatch(denied -> denied.resource().equals("pods"))) {
-      causes.add(0, "labels or annotations change, and the account may not patch pods");
-    }
+  private static List<ChangeItem> restarts(NodeRole role, Difference difference) {
+    ClusterPlan plan = difference.rendered().plan();
+    List<String> pods = PodNames.nodes(plan, role);
     return difference.restarts().stream()
         .filter(restart -> pods.contains(restart.subject().name()))
         .map(
             restart ->
-                new Change(
+                new ChangeItem(
                     Action.RESTART,
-                    "Pod " + restart.subject().name(),
-                    (restart.reason() == Reason.OUTDATED && !causes.isEmpty()
-                            ? ShortList.of(causes, MAX_CAUSES)
-                            : DeltaTexts.of(restart))
-                        + loss))
+                    ChangeSubject.node(plan, role, restart.subject().name()),
+                    causes(restart, role, difference)))
         .toList();
   }
 
-  /** Returns the changed options that restart the pods, or else the change of their StatefulSet. */
-  private static List<String> causes(NodeRole role, Difference difference) {
-    List<String> options = difference.drift().ofPods().getOrDefault(role, List.of());
-    if (!options.isEmpty()) {
-      return options;
+  private static List<Cause> causes(Delta restart, NodeRole role, Difference difference) {
+    List<Cause> causes =
+        new ArrayList<>(
+            switch (restart.reason()) {
+              case RESTART_REQUESTED -> List.of(ChangeReason.RESTART_REQUESTED.of());
+              case METADATA_LOST -> List.of(ChangeReason.METADATA_LOST.of(restart.path()));
+              default ->
+                  difference
+                      .drift()
+                      .ofPods()
+                      .getOrDefault(restart.subject().name(), List.of(ChangeReason.OUTDATED.of()));
+            });
+    if (difference.rendered().isAloneWithoutVolume(role)) {
+      causes.add(ChangeReason.DATA_LOST.of());
     }
-    String set = Ownership.named(difference.rendered().set(role).orElseThrow());
-    return difference.of(Kind.WORKLOADS).stream()
-        .filter(changed -> Ownership.named(changed).equals(set))
-        .map(changed -> difference.printed(changed).why())
-        .toList();
+    return causes;
   }
 
   @Override

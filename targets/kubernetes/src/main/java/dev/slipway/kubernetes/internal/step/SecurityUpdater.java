@@ -18,11 +18,13 @@ import dev.slipway.core.security.CertificateReloader;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.StoredUsers;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.credential.AcceptedPasswords;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
@@ -114,8 +116,8 @@ public final class SecurityUpdater {
     return target.providers().monitoring().certificateMetrics(first.owner(), first.due());
   }
 
-  public List<Change> credentialChanges() {
-    List<Change> pending = sources.pendingCertificates();
+  public List<ChangeItem> credentialChanges() {
+    List<ChangeItem> pending = sources.pendingCertificates();
     return pending.isEmpty()
         ? store.changes(sources.complete(store.read(), Instant.now()))
         : pending;
@@ -124,16 +126,23 @@ public final class SecurityUpdater {
   /**
    * Returns the listeners of running brokers that present other certificates than the stored ones.
    */
-  public List<Change> certificateChanges(KubernetesAccess access, ClusterAdmin admin) {
+  public List<ChangeItem> certificateChanges(KubernetesAccess access, ClusterAdmin admin) {
     Credentials stored = store.read();
-    List<Change> changes = new ArrayList<>();
+    List<ChangeItem> changes = new ArrayList<>();
     if (plan.tlsListeners().stream()
         .allMatch(listener -> stored.find(SecurityPlan.keyStore(listener)).isPresent())) {
       new CertificateReloader(plan, access, admin)
           .differences(stored)
-          .forEach((listener, reason) -> changes.add(new Change(Action.PATCH, listener, reason)));
+          .forEach((listener, reason) -> changes.add(certificateChange(listener, reason)));
     }
     return changes;
+  }
+
+  private static ChangeItem certificateChange(String listener, String reason) {
+    return ChangeItem.of(
+        Action.PATCH,
+        new ChangeSubject.Named("listener", listener),
+        ChangeReason.DESCRIBED.of(reason));
   }
 
   /**
@@ -328,11 +337,11 @@ public final class SecurityUpdater {
    * Renews the certificates that are due, reads the signing keys, and returns the changes.
    * Passwords stay.
    */
-  public List<Change> renewDue(KubernetesAccess access) {
+  public List<ChangeItem> renewDue(KubernetesAccess access) {
     requireCas();
     sources.awaitCertificates(tracker);
     Credentials former = store.read();
-    List<Change> changes =
+    List<ChangeItem> changes =
         new ArrayList<>(
             store.writeCertificates(former.with(sources.complete(former, Instant.now()).files())));
     withBrokers(
@@ -340,8 +349,7 @@ public final class SecurityUpdater {
         admin -> {
           Map<String, String> outdated =
               new CertificateReloader(plan, access, admin).differences(store.read());
-          outdated.forEach(
-              (object, reason) -> changes.add(new Change(Action.PATCH, object, reason)));
+          outdated.forEach((object, reason) -> changes.add(certificateChange(object, reason)));
           return outdated.isEmpty() ? Map.of() : reload(former, access, admin);
         });
     return changes;

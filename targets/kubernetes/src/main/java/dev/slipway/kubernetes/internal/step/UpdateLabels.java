@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.apply.MetadataPatches;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
@@ -16,7 +17,7 @@ final class UpdateLabels implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return DeploymentSteps.step(Step.Kind.LABELS, "", difference.metadata().changes());
   }
 

@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.DynamicListeners;
 import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
@@ -19,7 +19,7 @@ final class UpdateListeners implements DeploymentStep {
   }
 
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return DeploymentSteps.step(Kind.ADVERTISE, "brokers", difference.listeners().all());
   }
 

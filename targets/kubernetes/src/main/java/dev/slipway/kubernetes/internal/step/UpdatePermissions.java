@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import java.util.List;
 
@@ -16,7 +17,7 @@ final class UpdatePermissions implements DeploymentStep {
 
   /** Returns no changes, since {@link UpdateSecurity} describes them. */
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return List.of();
   }
 

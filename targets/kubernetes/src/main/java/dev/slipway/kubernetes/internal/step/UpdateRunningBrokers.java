@@ -4,6 +4,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.setting.EarlyChanges;
@@ -21,7 +22,7 @@ final class UpdateRunningBrokers implements DeploymentStep {
 
   /** Returns no changes, since {@link ConfigureBrokers} describes them. */
   @Override
-  public List<Step> changes(Difference difference) {
+  public List<ChangeStep> changes(Difference difference) {
     return List.of();
   }
 

@@ -90,9 +90,10 @@ public final class Takeover {
             && foreign.all(StatefulSet.class).stream()
                 .map(set -> target.client().resource(set).get())
                 .allMatch(set -> set == null || Ownership.isOf(spec.name(), set));
-    return isAdopted
-        ? Review.diff(takeover.plan().spec(), target)
-        : takeover.changes(target.providers().json());
+    return (isAdopted
+            ? Review.diff(takeover.plan().spec(), target)
+            : takeover.changes(target.providers().json()))
+        .toChanges();
   }
 
   /**

@@ -2,22 +2,30 @@ package dev.slipway.kubernetes.internal.takeover;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.change.SettingValues;
-import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.InvalidPlanException;
-import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.change.Summary;
-import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.change.OptionChanges;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.OptionChange;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecRisks;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import io.fabric8.kubernetes.api.model.Container;
@@ -37,7 +45,6 @@ import java.util.stream.Collectors;
  * @param rendered the plan and the objects, with the protocol of the running brokers
  */
 record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rendered) {
-  private static final int MAX_NAMES = 10;
 
   /**
    * Plans a takeover.
@@ -88,10 +95,10 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
   }
 
   /** Returns all changes of a takeover that hasn't begun. */
-  Changes changes(SpecJson json) {
-    List<Step> steps = new ArrayList<>();
+  ChangeSet changes(SpecJson json) {
+    List<ChangeStep> steps = new ArrayList<>();
     steps.add(
-        new Step(
+        new ChangeStep(
             Step.Kind.ADOPT,
             "release " + foreign.release(),
             foreign.objects().stream()
@@ -99,14 +106,8 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
                 .map(
                     object ->
                         object instanceof StatefulSet
-                            ? new Changes.Change(
-                                Changes.Action.REMOVE,
-                                Ownership.named(object),
-                                "its pods keep running; they and their claims get the label of the cluster")
-                            : new Changes.Change(
-                                Changes.Action.PATCH,
-                                Ownership.named(object),
-                                "it gets the label of the cluster"))
+                            ? ChangeItem.of(Action.REMOVE, object, ChangeReason.ORPHANED.of())
+                            : ChangeItem.of(Action.PATCH, object, ChangeReason.LABELED.of()))
                 .toList()));
     steps.add(objects(Step.Kind.SERVICES, object -> object instanceof Service));
     steps.add(
@@ -114,41 +115,61 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
             Step.Kind.OBJECTS,
             object -> !(object instanceof Service || object instanceof StatefulSet)));
     steps.add(objects(Step.Kind.WORKLOADS, object -> object instanceof StatefulSet));
+    List<ChangeItem> restarts = new ArrayList<>();
     for (WorkloadPlan nodes : plan().workloads()) {
-      steps.add(
-          new Step(
-              Step.Kind.RESTART,
-              nodes.name(),
-              nodes.nodes().stream()
-                  .map(
-                      node ->
-                          new Changes.Change(
-                              Changes.Action.RESTART,
-                              "Pod " + node.name(),
-                              "it will run " + nodes.image() + " on its volume"))
-                  .toList()));
+      steps.add(new ChangeStep(Step.Kind.RESTART, nodes.name(), restarts(nodes)));
+      restarts.addAll(restarts(nodes));
     }
-    List<String> options =
-        new ArrayList<>(
-            List.of(
-                "Kafka "
-                    + JsonLeaves.change(foreign.version(), spec.kafka().version(), false)
-                    + "; finish() finalizes an upgrade"));
-    options.removeIf(line -> foreign.version().equals(spec.kafka().version()));
-    options.add(
-        "rollBack() starts the former images again, so they must still be available: "
-            + foreign.all(StatefulSet.class).stream()
-                .flatMap(set -> set.getSpec().getTemplate().getSpec().getContainers().stream())
-                .map(Container::getImage)
-                .distinct()
-                .collect(Collectors.joining(", ")));
-    options.addAll(new SpecChanges(foreign.spec(), spec, json).lines());
-    return new Changes(
-        steps, new Summary(options, plan().nodes().size(), risks(json), ""), plan().warnings());
+    return new ChangeSet(
+        steps,
+        options(json),
+        List.of(),
+        restarts.stream()
+            .flatMap(restart -> restart.subject().resource().stream())
+            .collect(Collectors.toSet()),
+        risks(json),
+        List.of(),
+        "",
+        plan().warnings());
   }
 
-  private Step objects(Step.Kind kind, Predicate<HasMetadata> which) {
-    return new Step(
+  private List<ChangeItem> restarts(WorkloadPlan nodes) {
+    return nodes.nodes().stream()
+        .map(
+            node ->
+                ChangeItem.of(
+                    Action.RESTART,
+                    ChangeSubject.node(plan(), nodes.role(), node.name()),
+                    ChangeReason.OTHER_IMAGE.of(nodes.image())))
+        .toList();
+  }
+
+  private OptionChanges options(SpecJson json) {
+    List<OptionChange> lines = new ArrayList<>();
+    if (!foreign.version().equals(spec.kafka().version())) {
+      lines.add(
+          new OptionChange.OfValue(
+              ValueChange.of(
+                  ValueChange.Kind.FIELD,
+                  FieldPath.of("Kafka"),
+                  foreign.version(),
+                  spec.kafka().version()),
+              List.of(ChangeReason.FINISH_FINALIZES.of())));
+    }
+    lines.add(
+        new OptionChange.Remark(
+            ChangeReason.FORMER_IMAGES.of(
+                foreign.all(StatefulSet.class).stream()
+                    .flatMap(set -> set.getSpec().getTemplate().getSpec().getContainers().stream())
+                    .map(Container::getImage)
+                    .distinct()
+                    .collect(Collectors.joining(", ")))));
+    lines.addAll(new SpecChanges(foreign.spec(), spec, json).changes().lines());
+    return new OptionChanges(lines, List.of());
+  }
+
+  private ChangeStep objects(Step.Kind kind, Predicate<HasMetadata> which) {
+    return new ChangeStep(
         kind,
         "",
         rendered.manifests().objects().stream()
@@ -156,32 +177,27 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
             .map(
                 object ->
                     replaces(object) && !(object instanceof StatefulSet)
-                        ? new Changes.Change(
-                            Changes.Action.PATCH,
-                            Ownership.named(object),
-                            "it was not applied by Slipway")
-                        : new Changes.Change(
-                            Changes.Action.CREATE,
-                            Ownership.named(object),
-                            replaces(object) ? "it adopts the running pods" : "it does not exist"))
+                        ? ChangeItem.of(Action.PATCH, object, ChangeReason.NOT_APPLIED.of())
+                        : ChangeItem.of(
+                            Action.CREATE,
+                            object,
+                            (replaces(object) ? ChangeReason.ADOPTS_PODS : ChangeReason.MISSING)
+                                .of()))
             .toList());
   }
 
-  private List<Risk> risks(SpecJson json) {
-    List<Risk> risks = new ArrayList<>();
+  private List<ChangeRisk> risks(SpecJson json) {
+    List<ChangeRisk> risks = new ArrayList<>();
     List<String> single =
         foreign.spec().kafka().topics().stream()
             .filter(topic -> topic.replicas().orElse(0) == 1)
             .map(TopicSpec::name)
             .toList();
+    List<ChangeItem> restarts = restarts(plan().workload(NodeRole.BROKER).orElseThrow());
     if (plan().brokers().size() == 1) {
-      risks.add(new Risk(Risk.Kind.INTERRUPTS_CLIENTS, "the only broker restarts"));
+      risks.add(ChangeRisk.ofChanges(RiskCode.ONLY_BROKER_RESTARTS, restarts));
     } else if (!single.isEmpty()) {
-      risks.add(
-          new Risk(
-              Risk.Kind.INTERRUPTS_CLIENTS,
-              "topics with one replica are offline while their broker restarts: "
-                  + ShortList.of(single, MAX_NAMES)));
+      risks.add(ChangeRisk.ofChanges(RiskCode.OFFLINE_TOPICS, restarts).naming(single));
     }
     if (plan().brokers().size() > 1
         && SettingValues.limit(
@@ -189,10 +205,7 @@ record TakeoverPlan(ForeignCluster foreign, ClusterSpec spec, RenderedPlan rende
                     spec.kafka().settings().get("offsets.topic.replication.factor")),
                 0)
             == 1) {
-      risks.add(
-          new Risk(
-              Risk.Kind.INTERRUPTS_CLIENTS,
-              "__consumer_offsets has one replica, so consumer groups wait while their coordinator restarts"));
+      risks.add(ChangeRisk.ofChanges(RiskCode.OFFLINE_OFFSETS, restarts));
     }
     risks.addAll(SpecRisks.of(Planner.adopt(foreign.spec(), foreign.facts()), plan(), json));
     return risks;

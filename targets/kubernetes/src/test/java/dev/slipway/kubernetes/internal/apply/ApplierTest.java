@@ -117,7 +117,7 @@ class ApplierTest {
     assertThat(first.values()).extracting(ObjectChange::action).containsExactly(Action.CREATE);
     assertThat(changes(wanted)).isEmpty();
     assertThat(changes(configMap("once", "other")).values())
-        .extracting(change -> change.printed().why())
+        .extracting(change -> change.item().toChange().why())
         .singleElement()
         .asString()
         .startsWith("data.key ")
@@ -137,7 +137,7 @@ class ApplierTest {
     Map<HasMetadata, ObjectChange> changes = changes(wanted);
 
     assertThat(changes.values())
-        .extracting(change -> change.printed().why())
+        .extracting(change -> change.item().toChange().why())
         .containsExactly(".data.key was changed outside Slipway");
     assertThatThrownBy(() -> applier(false).dryRun("orders", changes))
         .isInstanceOf(ApplyException.class)

@@ -93,7 +93,7 @@ class ClusterDeployerTest {
              "spec": {"publishNotReadyAddresses": false}}
             """);
 
-    assertThat(Review.diff(spec("contested"), context()).changes())
+    assertThat(Review.diff(spec("contested"), context()).toChanges().changes())
         .filteredOn(change -> change.action() == Action.REFUSE)
         .singleElement()
         .satisfies(

@@ -71,7 +71,7 @@ class DeletionPlanTest {
 
             Total: 0 to add, 0 to change, 3 to remove, 0 pods to restart, 2 risks.\
             """);
-    assertThat(deletionPlan.changes().explain())
+    assertThat(deletionPlan.changes().toChanges().explain())
         .endsWith(
             """
             stop orders-broker (no longer available to clients)
@@ -142,7 +142,7 @@ class DeletionPlanTest {
   }
 
   private static List<String> changeTexts(DeletionPlan deletionPlan) {
-    return deletionPlan.changes().steps().stream()
+    return deletionPlan.changes().toChanges().steps().stream()
         .map(Step::changes)
         .flatMap(List::stream)
         .map(Change::toString)

@@ -12,8 +12,8 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Progress;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.Until;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -92,7 +92,7 @@ class DeletionTest {
             "discard volumes",
             "remove objects",
             "remove namespaces");
-    assertThat(deletion(plan, true).changes().explain())
+    assertThat(deletion(plan, true).changes().toChanges().explain())
         .contains(
             "discard volumes (their data is lost)\n"
                 + "  remove PersistentVolumeClaim told/data-told-broker-0: its data is deleted, too")
@@ -201,7 +201,7 @@ class DeletionTest {
         .delete();
     String reason = "keep Namespace %s: it contains %s %s/other".formatted(name, kind, name);
 
-    assertThat(deletion(plan, true).changes().explain())
+    assertThat(deletion(plan, true).changes().toChanges().explain())
         .endsWith(reason)
         .doesNotContain("remove Namespace");
     deletion(plan, true).run();
@@ -361,7 +361,7 @@ class DeletionTest {
   }
 
   private static List<String> titles(Deletion deletion) {
-    return deletion.changes().steps().stream().map(Step::title).toList();
+    return deletion.changes().steps().stream().map(ChangeStep::title).toList();
   }
 
   private static void awaitRemainingSteps(String cluster, String steps) throws Exception {

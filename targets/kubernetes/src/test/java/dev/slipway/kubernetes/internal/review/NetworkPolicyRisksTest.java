@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NetworkPolicyRisksTest {
@@ -15,11 +17,11 @@ class NetworkPolicyRisksTest {
 
   @Test
   void namesClientsThatNarrowerPolicyShutsOut() {
-    assertThat(NetworkPolicyRisks.of(OPEN, SHOP))
+    assertThat(risks(OPEN, SHOP))
         .singleElement()
         .hasToString(
             "interrupts clients: NetworkPolicies admit only these pods to listener client: pods in namespace shop");
-    assertThat(NetworkPolicyRisks.of(SHOP, CART))
+    assertThat(risks(SHOP, CART))
         .singleElement()
         .hasToString(
             "interrupts clients: NetworkPolicies no longer admit all of these pods to listener client: pods in namespace shop");
@@ -27,13 +29,15 @@ class NetworkPolicyRisksTest {
 
   @Test
   void interruptsNoClientWithWiderPolicy() {
-    assertThat(NetworkPolicyRisks.of(CART, SHOP)).isEmpty();
-    assertThat(
-            NetworkPolicyRisks.of(
-                SHOP, SHOP.toBuilder().client(peer -> peer.namespace("billing")).build()))
+    assertThat(risks(CART, SHOP)).isEmpty();
+    assertThat(risks(SHOP, SHOP.toBuilder().client(peer -> peer.namespace("billing")).build()))
         .isEmpty();
-    assertThat(NetworkPolicyRisks.of(SHOP, OPEN))
-        .extracting(Risk::kind)
+    assertThat(risks(SHOP, OPEN))
+        .extracting(ChangeRisk::kind)
         .containsExactly(Risk.Kind.WEAKENS_SECURITY);
+  }
+
+  private static List<ChangeRisk> risks(NetworkPolicySpec before, NetworkPolicySpec after) {
+    return NetworkPolicyRisks.of(before, after, List.of());
   }
 }

@@ -6,30 +6,27 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 class SpecChangesTest {
   private final ObjectMapper mapper = new ObjectMapper();
 
-  /** The paths in JSON of the options and their groups, without the elements of lists and maps. */
-  private final Set<String> paths = new TreeSet<>();
+  /** The paths in JSON of the options whose type is a duration. */
+  private final Set<String> durations = new TreeSet<>();
 
-  @ParameterizedTest
-  @EnumSource
-  void namesOnlyOptionsOfTheModel(NodeRole role) {
+  @Test
+  void knowsAllDurationsOfTheModel() {
     addPaths(ClusterSpec.class, "");
 
-    assertThat(SpecChanges.withoutRestart(role))
-        .isNotEmpty()
-        .filteredOn(option -> paths.stream().noneMatch(path -> path.matches(option)))
-        .as("options that the model doesn't have")
-        .isEmpty();
+    assertThat(SpecChanges.DURATIONS)
+        .map(FieldPath::toString)
+        .containsExactlyInAnyOrderElementsOf(durations);
   }
 
   private void addPaths(Class<?> type, String prefix) {
@@ -47,10 +44,12 @@ class SpecChangesTest {
               .introspect(mapper.constructType(written))
               .findProperties()) {
         JavaType value = property.getPrimaryType();
-        paths.add(prefix + property.getName());
-        addPaths(
-            (value.hasRawClass(Optional.class) ? value.containedType(0) : value).getRawClass(),
-            prefix + property.getName() + ".");
+        Class<?> raw =
+            (value.hasRawClass(Optional.class) ? value.containedType(0) : value).getRawClass();
+        if (raw == Duration.class) {
+          durations.add(prefix + property.getName());
+        }
+        addPaths(raw, prefix + property.getName() + ".");
       }
     }
   }

@@ -1,6 +1,8 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
@@ -9,14 +11,16 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterId;
-import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.change.Summary;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.change.OptionChanges;
 import dev.slipway.kubernetes.internal.review.PlannedChanges;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecOutline;
 import dev.slipway.kubernetes.internal.review.SpecRisks;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -90,47 +94,55 @@ public final class Deployer implements AutoCloseable {
     return difference;
   }
 
-  public Changes diff() {
+  public ChangeSet diff() {
     ResourceDifference difference = difference();
     new RunningKafka(target, client.api(), difference, tracker).prepare(false);
-    Changes changes = difference.changes(namespaces.isMissing());
-    return new Changes(
-        changes.steps(),
-        StoredSpec.read(client, target.providers().json())
-            .map(deployed -> summary(deployed, difference))
-            .orElseGet(
-                () ->
-                    difference.observed().kafka().isPresent()
-                        ? changes.summary()
-                        : new Summary(
-                            SpecOutline.ofNewCluster(difference.plan().spec()), 0, List.of(), "")),
+    List<ChangeStep> steps = difference.steps(namespaces.isMissing());
+    Optional<ClusterSpec> deployed = StoredSpec.read(client, target.providers().json());
+    if (deployed.isPresent()) {
+      return compare(deployed.get(), difference, steps);
+    }
+    OptionChanges outline =
+        difference.observed().kafka().isPresent()
+            ? OptionChanges.NONE
+            : SpecOutline.ofNewCluster(difference.plan().spec());
+    return new ChangeSet(
+        steps,
+        outline,
+        List.of(),
+        Set.of(),
+        List.of(),
+        List.of(),
+        "",
         difference.plan().warnings());
   }
 
-  private Summary summary(ClusterSpec deployed, ResourceDifference difference) {
+  private ChangeSet compare(
+      ClusterSpec deployed, ResourceDifference difference, List<ChangeStep> steps) {
     ClusterPlan before =
         StrimziPlanner.plan(
             deployed,
             client.api(),
             difference.observed().kafkaVersion(),
             difference.plan().clusterId());
-    List<Risk> risks =
+    List<ChangeRisk> risks =
         new ArrayList<>(SpecRisks.of(before, difference.plan(), target.providers().json()));
     Optional<BrokerProtocol> next = BrokerProtocol.of(difference.plan().spec().kafka());
     Optional<BrokerProtocol> present =
         difference.observed().kafkaVersion().flatMap(BrokerProtocol::of);
     if (next.isPresent() && present.isPresent() && present.get().compareTo(next.get()) < 0) {
-      risks.add(
-          new Risk(Risk.Kind.IRREVERSIBLE, "the operator finalizes the upgrade to " + next.get()));
+      Delta version = Delta.of(new Subject.Options(), "kafka.version", present.get(), next.get());
+      risks.add(ChangeRisk.ofDeltas(RiskCode.FINALIZED_BY_OPERATOR, List.of(version), next.get()));
     }
-    SpecChanges options = new SpecChanges(deployed, spec, target.providers().json());
-    return new Summary(
-        options.lines(),
-        0,
+    return new ChangeSet(
+        steps,
+        new SpecChanges(deployed, spec, target.providers().json()).changes(),
+        PlannedChanges.of(before, difference.plan()),
+        Set.of(),
         risks,
-        "",
         List.of(),
-        options.valuesWith(PlannedChanges.of(before, difference.plan())));
+        "",
+        difference.plan().warnings());
   }
 
   /** Deploys the cluster, and returns its plan. */

@@ -1,39 +1,42 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.slipway.core.internal.text.ShortList;
-import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
-import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The rendered resources of a cluster, compared with the existing ones. */
 final class ResourceDifference {
 
   private static final String TEMPLATE =
       "/spec/kafka/template/bootstrapService/metadata/annotations";
-  private static final int MAX_FIELDS = 8;
 
   private final ClusterPlan plan;
   private final Observed observed;
@@ -150,42 +153,47 @@ final class ResourceDifference {
     return kafka.annotated(Resource.PAUSE, "true").annotated(Resource.OWN_PAUSE, "true");
   }
 
-  private Optional<Change> change(Resource resource) {
+  private Optional<ChangeItem> change(Resource resource) {
     Optional<Resource> live = existing(resource);
     if (live.isEmpty()) {
-      return Optional.of(new Change(Action.CREATE, resource.toString(), "it doesn't exist"));
+      return Optional.of(
+          ChangeItem.of(Action.CREATE, subject(resource), ChangeReason.RESOURCE_MISSING.of()));
     }
     boolean isAsApplied =
         live.get().annotation(Ownership.APPLIED).equals(resource.annotation(Ownership.APPLIED));
-    List<String> fields = fields(content(live.get()), content(resource), isAsApplied);
-    Optional<String> why =
-        fields.isEmpty()
-            ? otherReason(live.get(), isAsApplied)
-            : Optional.of(ShortList.of(fields, MAX_FIELDS));
-    return why.map(reason -> new Change(Action.PATCH, resource.toString(), reason));
+    List<Cause> fields = fields(content(live.get()), content(resource), isAsApplied);
+    return fields.isEmpty()
+        ? otherReason(live.get(), isAsApplied)
+            .map(reason -> ChangeItem.of(Action.PATCH, subject(resource), reason.of()))
+        : Optional.of(new ChangeItem(Action.PATCH, subject(resource), fields));
   }
 
-  private Optional<String> otherReason(Resource live, boolean isAsApplied) {
+  private ChangeSubject subject(Resource resource) {
+    return new ChangeSubject.LocalResource(
+        new ResourceRef(resource.kind().word(), observed.names().namespace(), resource.name()));
+  }
+
+  private Optional<ChangeReason> otherReason(Resource live, boolean isAsApplied) {
     if (Stream.of(Resource.OWN_PAUSE, Topics.RELEASED)
         .anyMatch(key -> live.annotation(key).isPresent())) {
-      return Optional.of("an earlier change was interrupted");
+      return Optional.of(ChangeReason.INTERRUPTED_CHANGE);
     }
     if (Completion.isRefused(live)) {
-      return Optional.of("the operator has refused it before");
+      return Optional.of(ChangeReason.REFUSED_BY_OPERATOR);
     }
     if (!isAsApplied) {
-      return Optional.of("its labels or annotations have changed");
+      return Optional.of(ChangeReason.OTHER_METADATA);
     }
     boolean poolsChange =
         live.kind() == Kind.KAFKA
             && (!changed(Kind.POOL).isEmpty() || !coversPools(observed.of(Kind.POOL)));
-    return poolsChange ? Optional.of("its node pools change") : Optional.empty();
+    return poolsChange ? Optional.of(ChangeReason.OTHER_POOLS) : Optional.empty();
   }
 
-  private static Map<String, String> content(Resource resource) {
-    Map<String, String> leaves =
+  private static Map<FieldPath, String> content(Resource resource) {
+    Map<FieldPath, String> leaves =
         Json.leaves(resource.json().path(resource.kind() == Kind.CONFIG_MAP ? "data" : "spec"));
-    leaves.keySet().removeIf(path -> path.endsWith(Resource.POOLS));
+    leaves.keySet().removeIf(path -> path.name(-1).equals(Resource.POOLS));
     return leaves;
   }
 
@@ -193,67 +201,78 @@ final class ResourceDifference {
    * Describes the fields that differ. If the specification is unchanged, further fields are those
    * of other managers.
    */
-  private static List<String> fields(
-      Map<String, String> live, Map<String, String> wanted, boolean isAsApplied) {
-    Set<String> paths = new TreeSet<>(wanted.keySet());
+  private static List<Cause> fields(
+      Map<FieldPath, String> live, Map<FieldPath, String> wanted, boolean isAsApplied) {
+    Set<FieldPath> paths = new LinkedHashSet<>(wanted.keySet());
     if (!isAsApplied) {
       paths.addAll(live.keySet());
     }
     return paths.stream()
         .filter(path -> !Objects.equals(live.get(path), wanted.get(path)))
-        .map(
+        .sorted(Comparator.comparing(FieldPath::unquoted))
+        .<Cause>map(
             path ->
-                path + " " + shown(path, live.get(path)) + " → " + shown(path, wanted.get(path)))
+                ValueChange.of(ValueChange.Kind.FIELD, path, live.get(path), wanted.get(path))
+                    .maskedIf(isSecret(path)))
         .toList();
   }
 
-  private static String shown(String path, @Nullable String value) {
-    if (value == null) {
-      return "none";
-    }
-    return path.contains(".env[") ? Secrets.MASK : PrintableText.of(Secrets.masked(path, value));
+  private static boolean isSecret(FieldPath path) {
+    return path.contains("env")
+        || path.segments().stream().anyMatch(segment -> Secrets.isSecret(segment.name()));
   }
 
   /** Returns the steps of the deployment, in its order. */
-  Changes changes(boolean createsNamespace) {
-    List<Step> steps = new ArrayList<>();
+  List<ChangeStep> steps(boolean createsNamespace) {
+    List<ChangeStep> steps = new ArrayList<>();
     if (createsNamespace) {
-      String namespace = "Namespace " + observed.names().namespace();
-      Change creation = new Change(Action.CREATE, namespace, "it doesn't exist");
+      ResourceRef namespace = new ResourceRef("Namespace", "", observed.names().namespace());
+      ChangeItem creation =
+          ChangeItem.of(
+              Action.CREATE,
+              new ChangeSubject.Resource(namespace),
+              ChangeReason.RESOURCE_MISSING.of());
       steps.add(step(Step.Kind.NAMESPACES, Stream.of(creation)));
     }
-    List<Change> drained = new ArrayList<>();
+    List<ChangeItem> drained = new ArrayList<>();
     for (int id : leavingBrokers()) {
-      String pod = "Pod " + observed.names().pod(NodeRole.BROKER, id);
-      drained.add(new Change(Action.REMOVE, pod, "the specification has fewer brokers"));
+      ResourceRef pod =
+          ResourceRef.pod(observed.names().namespace(), observed.names().pod(NodeRole.BROKER, id));
+      drained.add(
+          ChangeItem.of(
+              Action.REMOVE,
+              new ChangeSubject.Node(pod, NodeRole.BROKER),
+              ChangeReason.FEWER_BROKERS.of()));
     }
-    steps.add(new Step(Step.Kind.DRAIN, "brokers " + leavingBrokers(), drained));
-    Stream<Change> users =
-        removals(Kind.USER, "the operator deletes its credentials, ACLs and quotas");
+    steps.add(new ChangeStep(Step.Kind.DRAIN, "brokers " + leavingBrokers(), drained));
+    Stream<ChangeItem> users = removals(Kind.USER, ChangeReason.USER_DELETED);
     steps.add(step(Step.Kind.SECURITY, Stream.concat(users, changes(Kind.USER))));
     Stream<Kind> ofNodes = Stream.of(Kind.CONFIG_MAP, Kind.POOL, Kind.KAFKA);
     steps.add(step(Step.Kind.OPERATOR, ofNodes.flatMap(this::changes)));
     steps.add(step(Step.Kind.TOPICS, changes(Kind.TOPIC)));
-    Stream<Change> topics = removals(Kind.TOPIC, "the topic stays in Kafka");
-    Stream<Change> rules = removals(Kind.CONFIG_MAP, "the nodes have no metrics");
+    Stream<ChangeItem> topics = removals(Kind.TOPIC, ChangeReason.TOPIC_STAYS);
+    Stream<ChangeItem> rules = removals(Kind.CONFIG_MAP, ChangeReason.METRICS_REMOVED);
     steps.add(step(Step.Kind.REMOVE, Stream.concat(topics, rules)));
     steps.removeIf(step -> step.changes().isEmpty());
-    return new Changes(steps);
+    return steps;
   }
 
-  private Stream<Change> changes(Kind kind) {
+  private Stream<ChangeItem> changes(Kind kind) {
     return rendered(kind).stream().flatMap(resource -> change(resource).stream());
   }
 
-  private static Step step(Step.Kind kind, Stream<Change> changes) {
-    return new Step(kind, "", changes.toList());
+  private static ChangeStep step(Step.Kind kind, Stream<ChangeItem> changes) {
+    return new ChangeStep(kind, "", changes.toList());
   }
 
-  private Stream<Change> removals(Kind kind, String consequence) {
+  private Stream<ChangeItem> removals(Kind kind, ChangeReason consequence) {
     return obsolete(kind).stream()
         .map(
             resource ->
-                new Change(
-                    Action.REMOVE, resource.toString(), "it isn't specified; " + consequence));
+                ChangeItem.of(
+                    Action.REMOVE,
+                    subject(resource),
+                    ChangeReason.UNSPECIFIED.of(),
+                    consequence.of()));
   }
 }

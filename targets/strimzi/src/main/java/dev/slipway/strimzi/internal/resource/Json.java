@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -120,30 +122,26 @@ public final class Json {
   }
 
   /** Returns the single values by their paths. Elements of lists are identified by their names. */
-  public static Map<String, String> leaves(JsonNode node) {
-    Map<String, String> leaves = new TreeMap<>();
-    addLeaves("", node, leaves);
+  public static Map<FieldPath, String> leaves(JsonNode node) {
+    Map<FieldPath, String> leaves = new LinkedHashMap<>();
+    addLeaves(FieldPath.ROOT, node, leaves);
     return leaves;
   }
 
-  private static void addLeaves(String path, JsonNode node, Map<String, String> leaves) {
+  private static void addLeaves(FieldPath path, JsonNode node, Map<FieldPath, String> leaves) {
     if (node.isValueNode()) {
       leaves.put(path, node.asText());
     } else if (node.isArray()) {
       for (int i = 0; i < node.size(); i++) {
         addLeaves(
-            path + "[" + node.get(i).path("name").asText(Integer.toString(i)) + "]",
+            path.element(node.get(i).path("name").asText(Integer.toString(i))),
             node.get(i),
             leaves);
       }
     } else {
       node.properties()
           .forEach(
-              property ->
-                  addLeaves(
-                      path.isEmpty() ? property.getKey() : path + "." + property.getKey(),
-                      property.getValue(),
-                      leaves));
+              property -> addLeaves(path.property(property.getKey()), property.getValue(), leaves));
     }
   }
 }

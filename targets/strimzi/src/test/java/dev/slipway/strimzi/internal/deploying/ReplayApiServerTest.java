@@ -202,7 +202,7 @@ class ReplayApiServerTest {
                     .resources(resources -> resources.heap("400Mi"))
                     .pod(pod -> pod.environment("KEY", "hunter2")));
     assertThat(target.diff(changed).explain())
-        .contains("jvmOptions.-Xmx none → 400m", "Kafka rolling: its node pools change")
+        .contains("jvmOptions.-Xmx (none) → 400m", "Kafka rolling: its node pools change")
         .doesNotContain("hunter2");
 
     CompletableFuture<StrimziDeployment> deployment = deploy(changed);

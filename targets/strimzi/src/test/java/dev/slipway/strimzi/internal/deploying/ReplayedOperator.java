@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -113,8 +114,9 @@ record ReplayedOperator(ResourceClient resources) {
     confirmPause();
     Resource kafka = awaitChange(0);
     Resource pool = observePool();
-    Map<String, String> annotations =
-        Json.leaves(pool.json().at("/spec/template/persistentVolumeClaim/metadata/annotations"));
+    Map<String, String> annotations = new TreeMap<>();
+    Json.leaves(pool.json().at("/spec/template/persistentVolumeClaim/metadata/annotations"))
+        .forEach((path, value) -> annotations.put(path.name(0), value));
     if (!annotations.isEmpty() && resources.claims(names().selector()).isEmpty()) {
       client()
           .resource(

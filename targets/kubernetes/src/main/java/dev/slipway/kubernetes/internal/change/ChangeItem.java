@@ -1,0 +1,47 @@
+package dev.slipway.kubernetes.internal.change;
+
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeDetails;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+
+/**
+ * The change of one subject.
+ *
+ * @param causes the values that differ, or other reasons
+ */
+public record ChangeItem(Action action, ChangeSubject subject, List<Cause> causes) {
+  private static final int MAX_FIELDS = 12;
+
+  public ChangeItem {
+    causes = List.copyOf(causes);
+  }
+
+  public static ChangeItem of(Action action, ChangeSubject subject, Cause... causes) {
+    return new ChangeItem(action, subject, List.of(causes));
+  }
+
+  public static ChangeItem of(Action action, HasMetadata object, Cause... causes) {
+    return of(action, ChangeSubject.of(object), causes);
+  }
+
+  /** Returns the public record. It names only the first fields of a Kubernetes object. */
+  public Change toChange() {
+    return new Change(
+        action,
+        subject.text(),
+        Cause.text(causes, subject.resource().isPresent() ? MAX_FIELDS : causes.size()));
+  }
+
+  ChangeDetails details() {
+    return new ChangeDetails(subject, causes);
+  }
+
+  @Override
+  public String toString() {
+    return toChange().toString();
+  }
+}

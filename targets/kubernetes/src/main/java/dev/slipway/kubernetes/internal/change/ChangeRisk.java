@@ -1,0 +1,89 @@
+package dev.slipway.kubernetes.internal.change;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.detail.RiskDetails;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A risk with the changes that cause it.
+ *
+ * @param arguments the names in the text of the code
+ * @param names what the text lists, unless {@linkplain RiskCode#listsCauses it lists the causes}
+ * @param deltas the changed values that cause the risk; not masked
+ * @param changes the changes of objects and nodes that cause the risk
+ */
+public record ChangeRisk(
+    RiskCode code,
+    List<String> arguments,
+    List<String> names,
+    List<Delta> deltas,
+    List<ChangeItem> changes) {
+  private static final int MAX_NAMES = 10;
+  private static final int MAX_TOPICS = 30;
+
+  /** Creates the risk of changed values. */
+  public static ChangeRisk ofDeltas(RiskCode code, List<Delta> deltas, Object... arguments) {
+    return new ChangeRisk(code, texts(arguments), List.of(), List.copyOf(deltas), List.of());
+  }
+
+  /** Creates the risk of changed objects or nodes. */
+  public static ChangeRisk ofChanges(RiskCode code, List<ChangeItem> changes, Object... arguments) {
+    return new ChangeRisk(code, texts(arguments), List.of(), List.of(), List.copyOf(changes));
+  }
+
+  private static List<String> texts(Object[] arguments) {
+    return Stream.of(arguments).map(String::valueOf).toList();
+  }
+
+  /** Returns a copy whose text lists these names. */
+  public ChangeRisk naming(List<String> listed) {
+    return new ChangeRisk(code, arguments, List.copyOf(listed), deltas, changes);
+  }
+
+  public Risk.Kind kind() {
+    return code.kind();
+  }
+
+  /** Returns the public record. */
+  public Risk toRisk() {
+    return new Risk(kind(), details().join(": "));
+  }
+
+  RiskDetails details() {
+    List<String> parts =
+        code.listsCauses()
+            ? Stream.concat(
+                    deltas.stream().map(ChangeRisk::text),
+                    changes.stream().map(change -> change.subject().text()))
+                .toList()
+            : names;
+    return new RiskDetails(
+        code.consequence().formatted(arguments.toArray()),
+        ShortList.of(parts, code == RiskCode.INTERRUPTED_TOPICS ? MAX_TOPICS : MAX_NAMES));
+  }
+
+  private static String text(Delta delta) {
+    if (delta.subject() instanceof Subject.Acl entry) {
+      return entry.acl().user() + " (" + delta.after().or(delta::before).orElseThrow() + ")";
+    }
+    if (delta.subject() instanceof Subject.Options) {
+      return delta.path();
+    }
+    ValueChange value = ValueChange.of(delta);
+    String name = delta.subject().name();
+    return (name.isEmpty() ? "" : name + " ")
+        + (delta.path().equals(Subject.Topic.PARTITIONS) ? value.values() : value.toString());
+  }
+
+  /** Returns the text of the public record, which has no secrets. */
+  @Override
+  public String toString() {
+    return toRisk().toString();
+  }
+}

@@ -1,0 +1,138 @@
+package dev.slipway.kubernetes.internal.change;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.kubernetes.change.ChangedValue;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Summary;
+import dev.slipway.kubernetes.internal.detail.DetailedList;
+import dev.slipway.kubernetes.internal.detail.OptionChange;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
+import dev.slipway.kubernetes.internal.detail.Value;
+import dev.slipway.kubernetes.internal.detail.ValueChange;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The changes of one call.
+ *
+ * @param steps in the order in which they are carried out
+ * @param options the differences from the deployed specification
+ * @param inKafka the changes of topics, settings, ACLs, passwords and quotas; not masked
+ * @param restarts the pods that Slipway restarts at least once, also in later stages
+ * @param approval the digest for {@code deployApproved}; empty if the call takes none
+ * @param warnings the planner's warnings about the specification
+ */
+public record ChangeSet(
+    List<ChangeStep> steps,
+    OptionChanges options,
+    List<Delta> inKafka,
+    Set<ResourceRef> restarts,
+    List<ChangeRisk> risks,
+    List<NotCompared> notCompared,
+    String approval,
+    List<Problem> warnings) {
+  public static final ChangeSet NONE = of(List.of());
+
+  /** Creates a set that has only steps. */
+  public static ChangeSet of(List<ChangeStep> steps) {
+    return of(steps, List.of());
+  }
+
+  /** Creates a set that has only steps and their risks. */
+  public static ChangeSet of(List<ChangeStep> steps, List<ChangeRisk> risks) {
+    return new ChangeSet(
+        steps, OptionChanges.NONE, List.of(), Set.of(), risks, List.of(), "", List.of());
+  }
+
+  /** Checks whether there are no steps. */
+  public boolean isEmpty() {
+    return steps.isEmpty();
+  }
+
+  /** Returns the changes of all steps. */
+  public List<ChangeItem> changes() {
+    return steps.stream().flatMap(step -> step.changes().stream()).toList();
+  }
+
+  /**
+   * Returns the Kubernetes objects of each action. Of later stages, only the restarts are known.
+   */
+  public Map<Action, Set<ResourceRef>> objects() {
+    Map<Action, Set<ResourceRef>> objects = new EnumMap<>(Action.class);
+    for (Action action : Action.values()) {
+      Set<ResourceRef> own = new LinkedHashSet<>(action == Action.RESTART ? restarts : Set.of());
+      changes().stream()
+          .filter(change -> change.action() == action)
+          .forEach(change -> change.subject().resource().ifPresent(own::add));
+      objects.put(action, own);
+    }
+    return objects;
+  }
+
+  /** Returns the public record, in which secrets are masked. */
+  public Changes toChanges() {
+    return new Changes(
+        steps.stream().map(ChangeStep::toStep).toList(),
+        new Summary(
+            DetailedList.of(options.lines(), OptionChange::text, line -> line),
+            restarts.size(),
+            DetailedList.of(risks, ChangeRisk::toRisk, ChangeRisk::details),
+            approval,
+            notCompared.stream().map(NotCompared::toString).toList(),
+            values()),
+        warnings);
+  }
+
+  private List<ChangedValue> values() {
+    return Stream.of(
+            options.values().stream().map(option -> value("specification", option)),
+            inKafka.stream().map(ChangeSet::value),
+            changes().stream().flatMap(ChangeSet::fields))
+        .flatMap(values -> values)
+        .toList();
+  }
+
+  private static Stream<ChangedValue> fields(ChangeItem change) {
+    if (change.action() == Action.RESTART || change.subject().resource().isEmpty()) {
+      return Stream.empty();
+    }
+    return change.causes().stream()
+        .filter(ValueChange.class::isInstance)
+        .map(ValueChange.class::cast)
+        .filter(field -> field.kind() == ValueChange.Kind.FIELD)
+        .map(field -> value(change.subject().text(), field));
+  }
+
+  private static ChangedValue value(Delta delta) {
+    Subject subject = delta.subject();
+    ValueChange masked = ValueChange.of(delta);
+    return new ChangedValue(
+        subject instanceof Subject.Topic
+            ? "Topic " + subject.name()
+            : subject instanceof Subject.Settings ? "settings" : subject.name(),
+        delta.path(),
+        masked.before().map(Value::text),
+        masked.after().map(Value::text));
+  }
+
+  private static ChangedValue value(String object, ValueChange change) {
+    return new ChangedValue(
+        object,
+        change.path().size() == 1 ? change.path().name(0) : change.path().toString(),
+        change.before().map(Value::text),
+        change.after().map(Value::text));
+  }
+
+  /** Returns the text of the public record, which has no secrets. */
+  @Override
+  public String toString() {
+    return toChanges().toString();
+  }
+}

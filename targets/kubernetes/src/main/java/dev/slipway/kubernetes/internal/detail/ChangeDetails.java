@@ -1,0 +1,12 @@
+package dev.slipway.kubernetes.internal.detail;
+
+import java.util.List;
+
+/** The subject and the causes of a change, of which the public record has only the texts. */
+public record ChangeDetails(ChangeSubject subject, List<Cause> causes) {
+  /** Checks whether one of the causes is a statement with this reason. */
+  public boolean has(ChangeReason reason) {
+    return causes.stream()
+        .anyMatch(cause -> cause instanceof Statement statement && statement.reason() == reason);
+  }
+}
