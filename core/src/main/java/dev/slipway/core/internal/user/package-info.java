@@ -1,4 +1,4 @@
-/** The permissions and quotas that belong to no single user. */
+/** The users of a plan, and the permissions and quotas that belong to no single user. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {

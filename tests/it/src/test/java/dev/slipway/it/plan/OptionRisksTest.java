@@ -24,6 +24,7 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.review.DeltaRisks;
+import dev.slipway.kubernetes.internal.risk.RiskRules;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.mesh.osm.OpenServiceMesh;
 import java.io.IOException;
@@ -86,16 +87,15 @@ class OptionRisksTest {
 
     assertThat(options).hasSizeGreaterThan(150);
     assertThat(withoutRule)
-        .as("each option needs a rule in DeltaRisks, or else a decision in option-risks.txt")
+        .as("each option needs a rule in OptionRules, or else a decision in option-risks.txt")
         .containsExactlyInAnyOrderElementsOf(decided);
   }
 
   private static boolean hasRule(String path) {
-    return !DeltaRisks.of(
-            List.of(
-                Delta.of(new Subject.Options(), path, "true", null),
-                Delta.of(new Subject.Options(), path, null, "true")))
-        .isEmpty();
+    return Stream.of(
+            Delta.of(new Subject.Options(), path, "true", null),
+            Delta.of(new Subject.Options(), path, null, "true"))
+        .anyMatch(delta -> !RiskRules.of(List.of(delta)).isEmpty());
   }
 
   private void addOptions(Type type, String path, String option) {

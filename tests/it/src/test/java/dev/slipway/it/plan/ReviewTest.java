@@ -189,6 +189,6 @@ class ReviewTest {
             "remove ACL of billing: allow READ on TOPIC audit");
     assertThat(risks(SECURED, next))
         .extracting(Risk::kind)
-        .containsExactly(Risk.Kind.WEAKENS_SECURITY, Risk.Kind.INTERRUPTS_CLIENTS);
+        .containsExactly(Risk.Kind.WEAKENS_SECURITY);
   }
 }

@@ -4,13 +4,11 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicState;
-import dev.slipway.core.internal.user.SharedPermissions;
+import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.model.Secrets;
-import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
-import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.replica.PartitionReplicas;
@@ -93,8 +91,8 @@ public final class PlannedChanges {
     return next.spec().security().isEmpty()
         ? List.of()
         : Delta.ofAcls(
-            deployed.filter(SecurityUpdater::isSecured).map(PlannedChanges::acls).orElse(Set.of()),
-            acls(next));
+            deployed.filter(SecurityUpdater::isSecured).map(PlannedUsers::acls).orElse(Set.of()),
+            PlannedUsers.acls(next));
   }
 
   /** Returns the changes of ACLs, then the passwords and quotas of the users that are new. */
@@ -102,10 +100,10 @@ public final class PlannedChanges {
     List<Delta> deltas = new ArrayList<>(acls(deployed, next));
     Set<String> known =
         deployed.filter(SecurityUpdater::isSecured).stream()
-            .flatMap(plan -> users(plan).stream())
+            .flatMap(plan -> PlannedUsers.of(plan).stream())
             .map(UserPlan::principal)
             .collect(Collectors.toSet());
-    for (UserPlan user : users(next)) {
+    for (UserPlan user : PlannedUsers.of(next)) {
       if (known.add(user.principal())) {
         String name = "User:" + user.principal();
         if (user.authentications().contains(Authentication.SCRAM_SHA_512)) {
@@ -115,18 +113,6 @@ public final class PlannedChanges {
       }
     }
     return deltas;
-  }
-
-  private static List<UserPlan> users(ClusterPlan plan) {
-    return SecurityPlan.of(plan)
-        .map(SecurityPlan::allUsers)
-        .orElseGet(() -> UserPlan.of(plan.spec(), plan.listeners()));
-  }
-
-  private static Set<AclPlan> acls(ClusterPlan plan) {
-    Set<AclPlan> acls = new HashSet<>(SharedPermissions.acls(plan.spec().security().orElseThrow()));
-    users(plan).forEach(user -> acls.addAll(user.acls()));
-    return acls;
   }
 
   /** Returns how added brokers change the topics that the specification doesn't have. */

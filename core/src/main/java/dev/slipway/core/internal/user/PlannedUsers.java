@@ -1,0 +1,34 @@
+package dev.slipway.core.internal.user;
+
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.SecurityPlan;
+import dev.slipway.core.plan.UserPlan;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Lists the users and ACLs of a plan, also of one that is still changing to TLS. */
+public final class PlannedUsers {
+  private PlannedUsers() {}
+
+  /** Returns all users, including those that Slipway adds. */
+  public static List<UserPlan> of(ClusterPlan plan) {
+    return SecurityPlan.of(plan)
+        .map(SecurityPlan::allUsers)
+        .orElseGet(() -> UserPlan.of(plan.spec(), plan.listeners()));
+  }
+
+  /** Returns the ACLs of single users and those of all users; none without {@code secured(...)}. */
+  public static Set<AclPlan> acls(ClusterPlan plan) {
+    Set<AclPlan> acls = new HashSet<>();
+    plan.spec()
+        .security()
+        .ifPresent(
+            security -> {
+              acls.addAll(SharedPermissions.acls(security));
+              of(plan).forEach(user -> acls.addAll(user.acls()));
+            });
+    return acls;
+  }
+}
