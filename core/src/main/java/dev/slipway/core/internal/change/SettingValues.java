@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +44,14 @@ public final class SettingValues {
                     || delta.after().isEmpty()
                     || !areSame(delta.path(), delta.before().get(), delta.after().get()))
         .toList();
+  }
+
+  /** Returns a copy of settings with other values. An empty value removes its setting. */
+  public static Map<String, String> with(
+      Map<String, String> settings, Map<String, Optional<String>> others) {
+    Map<String, String> all = new TreeMap<>(settings);
+    others.forEach((name, value) -> all.compute(name, (key, former) -> value.orElse(null)));
+    return all;
   }
 
   /**

@@ -24,6 +24,7 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.review.DeltaRisks;
+import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
 import dev.slipway.mesh.istio.Istio;
 import dev.slipway.mesh.osm.OpenServiceMesh;
@@ -172,7 +173,10 @@ class OptionRisksTest {
   })
   void findsRiskOfSetting(
       String name, @Nullable String before, @Nullable String after, Risk.@Nullable Kind expected) {
-    assertThat(DeltaRisks.of(List.of(Delta.of(new Subject.Topic("orders"), name, before, after))))
+    assertThat(
+            DeltaRisks.of(
+                List.of(Delta.of(new Subject.Topic("orders"), name, before, after)),
+                RiskContext.UNKNOWN))
         .extracting(ChangeRisk::kind)
         .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
   }

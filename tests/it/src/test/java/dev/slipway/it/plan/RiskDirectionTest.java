@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -139,6 +140,19 @@ class RiskDirectionTest {
   }
 
   @Test
+  void comparesUnitThatRunningBrokersLack() {
+    ClusterPlan hours = plan(with("broker:log.retention.hours=2"));
+    ClusterPlan millis = plan(with("broker:log.retention.ms=7200000"));
+    Map<String, Optional<String>> inForce = Map.of("log.retention.ms", Optional.empty());
+    List<Delta> deltas = PlannedChanges.settings(hours, millis, inForce);
+
+    assertThat(deltas)
+        .contains(Delta.of(new Subject.Settings(), "log.retention.ms", null, "7200000"));
+    assertThat(RiskRules.of(deltas, RiskContext.of(hours, millis).withBrokerSettings(inForce)))
+        .isEmpty();
+  }
+
+  @Test
   void keepsRiskWithoutDefaults() {
     assertThat(RiskRules.of(List.of(Delta.of(ORDERS, "retention.ms", "5", null))))
         .containsOnlyKeys(RiskCode.DELETED_RECORDS);
@@ -164,7 +178,7 @@ class RiskDirectionTest {
                 removal,
                 RiskContext.of(longer, longer)
                     .withDynamicDefaults(dynamic)
-                    .withBrokerSettings(Map.of("log.retention.ms", "1000"))))
+                    .withBrokerSettings(Map.of("log.retention.ms", Optional.of("1000")))))
         .isEmpty();
   }
 

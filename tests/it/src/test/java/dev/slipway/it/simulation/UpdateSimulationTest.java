@@ -89,6 +89,28 @@ class UpdateSimulationTest {
   }
 
   @Test
+  void refusesOnlyRetentionThatFalls() {
+    target.deploy(plain).close();
+    update(events(Map.of("retention.ms", "60000", "cleanup.policy", "compact, delete")));
+
+    update(events(Map.of("retention.ms", "+60000", "cleanup.policy", "delete,compact")));
+    update(events(Map.of()));
+    update(events(Map.of("retention.ms", "604800001")));
+
+    assertThatThrownBy(() -> update(events(Map.of())))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED))
+        .hasMessageContaining("retention.ms");
+    assertComplete();
+  }
+
+  private static UnaryOperator<ClusterSpec> events(Map<String, String> settings) {
+    return spec ->
+        cluster(spec)
+            .kafka(kafka -> kafka.topic("events", topic -> topic.settings(settings)))
+            .build();
+  }
+
+  @Test
   void keepsPasswordOfOtherUserWhoseSecretsAreLost() {
     target.deploy(Pair.SECURING.after.apply(plain)).close();
     Secret given =

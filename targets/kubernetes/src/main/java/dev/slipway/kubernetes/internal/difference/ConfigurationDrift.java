@@ -4,6 +4,7 @@ import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.Cause;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The differences between a running Kafka and its files and plan. They result from manual changes
@@ -18,7 +19,7 @@ import java.util.Map;
  */
 public record ConfigurationDrift(
     Map<Integer, String> addresses,
-    Map<String, String> settings,
+    Map<String, Optional<String>> settings,
     Map<String, ChangeItem> topics,
     List<ChangeItem> credentials,
     List<ChangeItem> security,
@@ -28,7 +29,7 @@ public record ConfigurationDrift(
 
   public ConfigurationDrift(
       Map<Integer, String> addresses,
-      Map<String, String> settings,
+      Map<String, Optional<String>> settings,
       Map<String, ChangeItem> topics) {
     this(addresses, settings, topics, List.of(), List.of(), Map.of());
   }

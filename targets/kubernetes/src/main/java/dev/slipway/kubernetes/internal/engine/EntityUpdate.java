@@ -26,6 +26,7 @@ import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.preflight.ForeignWorkloads;
 import dev.slipway.kubernetes.internal.review.DeltaRisks;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
+import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
@@ -121,15 +122,16 @@ final class EntityUpdate {
         || !nodes(plan).equals(nodes(deployed))) {
       return false;
     }
-    List<Delta> topics =
+    TopicSettings.Comparison compared =
         context
             .target()
             .annotationCache()
             .with(
                 Optional.of(stored.object()),
                 () ->
-                    TopicSettings.deltas(
+                    TopicSettings.compare(
                         stored.spec(), plan, own.topicsIn(plan), admin, annotations));
+    List<Delta> topics = compared.deltas();
     if (topics.stream().anyMatch(this::requiresDeployment)) {
       requireAllBrokers();
       return false;
@@ -140,7 +142,7 @@ final class EntityUpdate {
     List<Delta> users =
         own.users().isEmpty() ? List.of() : security().checkUsers(own.users(), access, admin);
     EntityObjects objects = new EntityObjects(context, stage.rendered(), stored.object());
-    check.accept(describe(own, objects.check(own.users()), topics, users));
+    check.accept(describe(own, objects.check(own.users()), compared, users));
 
     Set<String> pending = own.words();
     pending.addAll(AnnotationKey.PENDING.of(stored.object()));
@@ -202,7 +204,11 @@ final class EntityUpdate {
   }
 
   private ChangeSet describe(
-      Entities own, EntityObjects.Checked objects, List<Delta> topics, List<Delta> users) {
+      Entities own,
+      EntityObjects.Checked objects,
+      TopicSettings.Comparison compared,
+      List<Delta> users) {
+    List<Delta> topics = compared.deltas();
     SpecChanges options =
         new SpecChanges(
             own.extract(stored.spec()),
@@ -211,7 +217,10 @@ final class EntityUpdate {
     List<Delta> inKafka = Stream.concat(topics.stream(), users.stream()).toList();
     List<ChangeRisk> risks =
         new ArrayList<>(
-            DeltaRisks.of(Stream.concat(inKafka.stream(), options.deltas().stream()).toList()));
+            DeltaRisks.of(
+                Stream.concat(inKafka.stream(), options.deltas().stream()).toList(),
+                RiskContext.of(deployed, access.plan())
+                    .withDynamicDefaults(compared.dynamicDefaults())));
     risks.addAll(objects.risks());
     List<ChangeItem> ofTopics =
         new ArrayList<>(KafkaChanges.ofTopics(topics, own.topicsIn(access.plan())).values());

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
 import java.util.List;
 
@@ -11,8 +12,8 @@ public final class DeltaRisks {
   private DeltaRisks() {}
 
   /** Returns the risks, each with the deltas that have it. */
-  public static List<ChangeRisk> of(List<Delta> deltas) {
-    return RiskRules.of(deltas).entrySet().stream()
+  public static List<ChangeRisk> of(List<Delta> deltas, RiskContext context) {
+    return RiskRules.of(deltas, context).entrySet().stream()
         .map(risk -> ChangeRisk.ofDeltas(risk.getKey(), risk.getValue()))
         .toList();
   }

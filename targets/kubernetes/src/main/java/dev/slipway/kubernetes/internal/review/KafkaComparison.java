@@ -29,6 +29,7 @@ import dev.slipway.kubernetes.internal.listener.ListenerMetadata;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
@@ -63,7 +64,8 @@ final class KafkaComparison {
   private final Optional<ClusterPlan> deployed;
   private final ClusterPlan goal;
   private final List<NotCompared> notCompared = new ArrayList<>();
-  private final Map<String, String> settings = new TreeMap<>();
+  private final Map<String, Optional<String>> settings = new TreeMap<>();
+  private Map<String, String> dynamicDefaults = Map.of();
 
   /** The values of running brokers that an interrupted deployment has replaced in their files. */
   private final Map<String, String> untilRestart = new TreeMap<>();
@@ -129,11 +131,28 @@ final class KafkaComparison {
 
   /** Returns the changes of topics, settings and users. */
   List<Delta> deltas() {
-    Map<String, String> inForce = new TreeMap<>(untilRestart);
-    inForce.putAll(settings);
+
     List<Delta> ofSettings =
-        deployed.map(before -> PlannedChanges.settings(before, goal, inForce)).orElse(List.of());
+        deployed.map(before -> PlannedChanges.settings(before, goal, inForce())).orElse(List.of());
     return Stream.of(topics, ofSettings, users).flatMap(List::stream).toList();
+  }
+
+  /** Returns the facts that decide the risks of the {@link #deltas}. */
+  RiskContext riskContext() {
+    return deployed
+        .map(
+            before ->
+                RiskContext.of(before, goal)
+                    .withBrokerSettings(inForce())
+                    .withDynamicDefaults(dynamicDefaults))
+        .orElse(RiskContext.UNKNOWN);
+  }
+
+  private Map<String, Optional<String>> inForce() {
+    Map<String, Optional<String>> inForce = new TreeMap<>();
+    untilRestart.forEach((name, value) -> inForce.put(name, Optional.of(value)));
+    inForce.putAll(settings);
+    return inForce;
   }
 
   /** Checks whether a part is missing that another attempt may be able to read. */
@@ -273,10 +292,12 @@ final class KafkaComparison {
     DynamicBrokerConfigs configs = new DynamicBrokerConfigs(running, admin, context.tracker());
     PlannedSettings planned = new PlannedSettings(difference.rendered());
     settings.putAll(configs.others(planned.live()));
-    settings.putAll(configs.hiding(planned.byRestart()));
-    settings.putAll(
-        configs.leftOut(
-            planned.dynamicNames(), new DeploymentAnnotations(context.target(), running)));
+    configs
+        .hiding(planned.byRestart())
+        .forEach((name, value) -> settings.put(name, Optional.of(value)));
+    configs
+        .leftOut(planned.dynamicNames(), new DeploymentAnnotations(context.target(), running))
+        .forEach((name, value) -> settings.put(name, Optional.of(value)));
     Map<String, String> stored = running.brokers().get(0).config().values();
     Map<String, String> next = goal.brokers().get(0).config().values();
     List<String> brokers = PodNames.nodes(running, NodeRole.BROKER);
@@ -320,8 +341,10 @@ final class KafkaComparison {
 
   private void readTopics(ClusterPlan running, ClusterAdmin admin) {
     ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), running);
-    List<Delta> read =
-        new ArrayList<>(TopicSettings.deltas(running.spec(), goal, admin, throttle.annotations()));
+    TopicSettings.Comparison compared =
+        TopicSettings.compare(running.spec(), goal, goal.topics(), admin, throttle.annotations());
+    dynamicDefaults = compared.dynamicDefaults();
+    List<Delta> read = new ArrayList<>(compared.deltas());
     Set<String> listed =
         read.stream()
             .filter(delta -> delta.path().equals(Subject.Topic.REPLICAS))

@@ -18,7 +18,6 @@ import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,20 +58,16 @@ public final class PlannedChanges {
    * @param inForce the values that the brokers use in place of the planned ones
    */
   public static List<Delta> settings(
-      ClusterPlan deployed, ClusterPlan next, Map<String, String> inForce) {
+      ClusterPlan deployed, ClusterPlan next, Map<String, Optional<String>> inForce) {
     Map<String, String> planned = deployed.brokers().get(0).config().values();
+    Map<String, String> before = SettingValues.with(planned, inForce);
     // Defaults that only follow the number of brokers are left out.
-    Set<String> names = new HashSet<>(inForce.keySet());
-    inForce.forEach(
-        (name, value) -> {
-          if (planned.containsKey(name) && SettingValues.areSame(name, value, planned.get(name))) {
-            names.remove(name);
-          }
-        });
+    Set<String> names = new HashSet<>();
+    SettingValues.deltas(new Subject.Settings(), planned, before)
+        .forEach(drift -> names.add(drift.path()));
     names.addAll(deployed.spec().kafka().settings().keySet());
     names.addAll(next.spec().kafka().settings().keySet());
-    Map<String, String> before = new HashMap<>(planned);
-    before.putAll(inForce);
+
     List<Delta> deltas =
         new ArrayList<>(
             SettingValues.deltas(

@@ -143,8 +143,13 @@ public final class Review {
                     deployed
                         .map(
                             before ->
-                                SpecRisks.of(before, goal, options.orElseThrow(), kafka.deltas()))
-                        .orElseGet(() -> DeltaRisks.of(kafka.deltas())),
+                                SpecRisks.of(
+                                    before,
+                                    goal,
+                                    options.orElseThrow(),
+                                    kafka.deltas(),
+                                    kafka.riskContext()))
+                        .orElseGet(() -> DeltaRisks.of(kafka.deltas(), kafka.riskContext())),
                     new StepRisks(compared, all, stages).all(),
                     kafka.interruption(StepRisks.restarts(all, NodeRole.BROKER::equals)).stream()
                         .toList())

@@ -13,6 +13,7 @@ import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.detail.FieldPath;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.risk.RiskContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,8 @@ public final class SpecRisks {
         deployed,
         next,
         new SpecChanges(deployed.spec(), next.spec(), json),
-        PlannedChanges.of(deployed, next));
+        PlannedChanges.of(deployed, next),
+        RiskContext.of(deployed, next));
   }
 
   /**
@@ -51,7 +53,11 @@ public final class SpecRisks {
    * @param inKafka the changes of topics, settings and users
    */
   public static List<ChangeRisk> of(
-      ClusterPlan deployed, ClusterPlan next, SpecChanges changes, List<Delta> inKafka) {
+      ClusterPlan deployed,
+      ClusterPlan next,
+      SpecChanges changes,
+      List<Delta> inKafka,
+      RiskContext context) {
     SpecRisks all = new SpecRisks(deployed, next, changes);
     all.addListenerRisks();
     all.addSecurityRisks();
@@ -83,7 +89,8 @@ public final class SpecRisks {
               : RiskCode.CREDENTIALS_REMOVED,
           "security");
     }
-    all.risks.addAll(DeltaRisks.of(Stream.concat(inKafka.stream(), options.stream()).toList()));
+    all.risks.addAll(
+        DeltaRisks.of(Stream.concat(inKafka.stream(), options.stream()).toList(), context));
     return all.risks;
   }
 

@@ -7,7 +7,6 @@ import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.settings.Setting;
 import dev.slipway.core.settings.SettingsCatalog;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,13 +21,13 @@ public final class RiskContext {
 
   private final Optional<ClusterPlan> deployed;
   private final Optional<ClusterPlan> next;
-  private final Map<String, String> replaced;
+  private final Map<String, Optional<String>> replaced;
   private final Map<String, String> dynamicDefaults;
 
   private RiskContext(
       Optional<ClusterPlan> deployed,
       Optional<ClusterPlan> next,
-      Map<String, String> replaced,
+      Map<String, Optional<String>> replaced,
       Map<String, String> dynamicDefaults) {
     this.deployed = deployed;
     this.next = next;
@@ -43,9 +42,9 @@ public final class RiskContext {
 
   /**
    * Returns a copy with settings that running brokers use in place of the deployed plan's, and that
-   * the change replaces or deletes.
+   * the change replaces or deletes. A value is empty if the brokers have none.
    */
-  public RiskContext withBrokerSettings(Map<String, String> inForce) {
+  public RiskContext withBrokerSettings(Map<String, Optional<String>> inForce) {
     return new RiskContext(deployed, next, inForce, dynamicDefaults);
   }
 
@@ -102,15 +101,13 @@ public final class RiskContext {
   }
 
   /** The settings of the brokers of a plan, with some other values. */
-  private record Brokers(ClusterPlan plan, Map<String, String> others) {
+  private record Brokers(ClusterPlan plan, Map<String, Optional<String>> others) {
     private String version() {
       return plan.spec().kafka().version();
     }
 
     private Map<String, String> settings() {
-      Map<String, String> settings = new HashMap<>(plan.brokers().get(0).config().values());
-      settings.putAll(others);
-      return settings;
+      return SettingValues.with(plan.brokers().get(0).config().values(), others);
     }
 
     Optional<String> inherited(String ofTopic) {

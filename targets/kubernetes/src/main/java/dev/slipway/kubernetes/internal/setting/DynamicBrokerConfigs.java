@@ -181,19 +181,21 @@ public final class DynamicBrokerConfigs {
     notes.write(AnnotationKey.REMOVED_SETTINGS, Set.of());
   }
 
-  /** Returns the values of running brokers that differ from these files, by the setting's name. */
-  public Map<String, String> others(Map<String, String> files) {
+  /**
+   * Returns the values of running brokers that differ from these files, by the setting's name. A
+   * value is empty if a broker has none.
+   */
+  public Map<String, Optional<String>> others(Map<String, String> files) {
     if (files.isEmpty()) {
       return Map.of();
     }
-    Map<String, String> others = new TreeMap<>();
+    Map<String, Optional<String>> others = new TreeMap<>();
     for (Map<String, SettingInForce> broker : admin.settings(files.keySet(), running()).values()) {
       files.forEach(
           (name, wanted) -> {
             if (!isInForce(name, wanted, broker.get(name))) {
               others.putIfAbsent(
-                  name,
-                  Optional.ofNullable(broker.get(name)).map(SettingInForce::value).orElse("none"));
+                  name, Optional.ofNullable(broker.get(name)).map(SettingInForce::value));
             }
           });
     }

@@ -45,7 +45,7 @@ public record EarlyChanges(
   /** Sets the live settings of these files, then changes the topics of a plan. */
   public void apply(Map<String, String> files, ClusterPlan plan) {
     DynamicBrokerConfigs configs = new DynamicBrokerConfigs(deployed, admin, tracker);
-    Map<String, String> others = new TreeMap<>(configs.others(files));
+    Map<String, Optional<String>> others = new TreeMap<>(configs.others(files));
     List<Delta> topics =
         new ArrayList<>(TopicSettings.deltas(deployed.spec(), plan, admin, annotations));
     String policy = "log." + TopicProtection.POLICY;
@@ -64,7 +64,9 @@ public record EarlyChanges(
   }
 
   private void applySettings(
-      DynamicBrokerConfigs configs, Map<String, String> files, Map<String, String> others) {
+      DynamicBrokerConfigs configs,
+      Map<String, String> files,
+      Map<String, Optional<String>> others) {
     others
         .entrySet()
         .removeIf(
@@ -73,7 +75,7 @@ public record EarlyChanges(
                     Delta.of(
                         new Subject.Settings(),
                         setting.getKey(),
-                        setting.getValue(),
+                        setting.getValue().orElse(null),
                         files.get(setting.getKey()))));
     annotations.add(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS, others.keySet());
     for (String name : others.keySet()) {

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.setting;
 
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,10 +63,8 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
    *
    * @param others the values that brokers use, by the setting's name
    */
-  public SettingChanges withDrift(Map<String, String> others) {
-    Map<String, String> inForce = new TreeMap<>(before);
-    inForce.putAll(others);
-    return new SettingChanges(inForce, after);
+  public SettingChanges withDrift(Map<String, Optional<String>> others) {
+    return new SettingChanges(SettingValues.with(before, others), after);
   }
 
   /**
@@ -80,7 +80,10 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
   /** Lists the settings that running brokers receive, and then those that are deleted. */
   public List<ChangeItem> all() {
     Map<String, String> changes = new TreeMap<>(after);
-    changes.entrySet().removeAll(before.entrySet());
+    before.forEach(
+        (name, value) ->
+            changes.computeIfPresent(
+                name, (key, next) -> SettingValues.areSame(name, value, next) ? null : next));
     List<ChangeItem> all = new ArrayList<>();
     if (!before.isEmpty()) {
       changes.keySet().forEach(name -> all.add(change(name)));

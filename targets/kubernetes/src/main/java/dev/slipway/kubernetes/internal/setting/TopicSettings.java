@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -53,11 +54,19 @@ public final class TopicSettings {
   /** Compares the running topics with a plan, including the settings that are to be deleted. */
   public static List<Delta> deltas(
       ClusterSpec deployed, ClusterPlan plan, ClusterAdmin admin, DeploymentAnnotations notes) {
-    return deltas(deployed, plan, plan.topics(), admin, notes);
+    return compare(deployed, plan, plan.topics(), admin, notes).deltas();
   }
 
+  /**
+   * The differences between running topics and their plans.
+   *
+   * @param dynamicDefaults the dynamic values of the brokers that topics inherit in place of
+   *     deleted settings, by the name of the topic's setting
+   */
+  public record Comparison(List<Delta> deltas, Map<String, String> dynamicDefaults) {}
+
   /** Compares some of the planned topics. */
-  public static List<Delta> deltas(
+  public static Comparison compare(
       ClusterSpec deployed,
       ClusterPlan plan,
       List<TopicPlan> topics,
@@ -69,10 +78,25 @@ public final class TopicSettings {
     Map<String, Set<String>> read = new HashMap<>();
     for (TopicPlan topic : topics) {
       Set<String> names = new HashSet<>(topic.settings().keySet());
-      names.addAll(removed.getOrDefault(topic.name(), Set.of()));
+      for (String name : removed.getOrDefault(topic.name(), Set.of())) {
+        names.add(name);
+        names.add(TopicDefaults.DYNAMIC + name);
+      }
       read.put(topic.name(), names);
     }
-    return TopicState.deltas(topics, admin.topics(read), removed);
+    Map<String, TopicState> states = admin.topics(read);
+    Map<String, String> dynamic = new HashMap<>();
+    for (TopicState state : states.values()) {
+      state
+          .settings()
+          .forEach(
+              (name, value) -> {
+                if (name.startsWith(TopicDefaults.DYNAMIC)) {
+                  dynamic.put(name.substring(TopicDefaults.DYNAMIC.length()), value);
+                }
+              });
+    }
+    return new Comparison(TopicState.deltas(topics, states, removed), dynamic);
   }
 
   private static Map<String, Set<String>> byTopic(Set<String> settings) {

@@ -138,12 +138,13 @@ public final class TopicValidation {
               try (KubernetesAccess access = new KubernetesAccess(context.target(), running);
                   ClusterAdmin admin = access.admin()) {
                 List<Delta> deltas =
-                    TopicSettings.deltas(
-                        running.spec(),
-                        rollout.plan(),
-                        changed,
-                        admin,
-                        new DeploymentAnnotations(context.target(), running));
+                    TopicSettings.compare(
+                            running.spec(),
+                            rollout.plan(),
+                            changed,
+                            admin,
+                            new DeploymentAnnotations(context.target(), running))
+                        .deltas();
                 requireNone(running.name(), refusals(changed, deltas, admin));
               } catch (BrokersUnavailableException e) {
                 if (isRequired) {

@@ -61,14 +61,14 @@ class DynamicBrokerConfigsTest {
   @Test
   void readsValuesThatDifferFromFiles() {
     assertThat(dynamicConfigs(new FakeBrokers(8, 16, 8)).others(Map.of(THREADS, "8")))
-        .containsExactly(Map.entry(THREADS, "16"));
+        .containsExactly(Map.entry(THREADS, Optional.of("16")));
     assertThat(dynamicConfigs(new FakeBrokers(8, 8, 8)).others(Map.of(THREADS, "8"))).isEmpty();
   }
 
   @Test
   void readsValuesWhileBrokerIsDown() {
     assertThat(dynamicConfigs(new FakeBrokers(8, 16)).others(Map.of(THREADS, "8")))
-        .containsExactly(Map.entry(THREADS, "16"));
+        .containsExactly(Map.entry(THREADS, Optional.of("16")));
   }
 
   @Test
