@@ -14,17 +14,19 @@ import dev.slipway.core.model.AntiAffinity;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ExposureSpec;
+import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.model.SpreadSpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.review.PlannedChanges;
-import dev.slipway.kubernetes.internal.review.SpecChanges;
+import dev.slipway.kubernetes.internal.review.SpecRisks;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
-import java.util.ArrayList;
+import dev.slipway.mesh.osm.OpenServiceMesh;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +50,9 @@ class RiskDirectionTest {
   }
 
   private static Set<RiskCode> risks(ClusterSpec deployed, ClusterSpec next) {
-    ClusterPlan before = plan(deployed);
-    ClusterPlan after = plan(next);
-    List<Delta> deltas = new ArrayList<>(PlannedChanges.of(before, after));
-    deltas.addAll(new SpecChanges(deployed, next, SpecJson.create()).deltas());
-    return RiskRules.of(deltas, RiskContext.of(before, after)).keySet();
+    return SpecRisks.of(plan(deployed), plan(next), SpecJson.create()).stream()
+        .map(ChangeRisk::code)
+        .collect(Collectors.toSet());
   }
 
   private static Set<RiskCode> codes(@Nullable String names) {
@@ -273,6 +273,35 @@ class RiskDirectionTest {
     assertThat(risks(guarded, exposed(portForward()))).containsExactly(RiskCode.OTHER_ADDRESSES);
     assertThat(risks(guarded, exposed(nodePortPerBroker()))).contains(RiskCode.WIDER_ACCESS);
     assertThat(risks(closed, guarded)).containsExactly(RiskCode.WIDER_ACCESS);
+  }
+
+  @Test
+  void findsDirectionOfSourceRangesOfListener() {
+    ClusterSpec wide =
+        cluster(with(null)).expose(loadBalancerPerBroker().sourceRange("2001:db8::/32")).build();
+    ClusterSpec narrow =
+        cluster(with(null))
+            .expose(
+                loadBalancerPerBroker()
+                    .sourceRange("2001:db8:1::/48")
+                    .sourceRange("2001:db8:2::/48"))
+            .build();
+
+    assertThat(risks(wide, narrow)).containsExactly(RiskCode.OTHER_ADDRESSES);
+    assertThat(risks(narrow, wide)).containsExactly(RiskCode.WIDER_ACCESS);
+    assertThat(risks(wide, cluster(with(null)).expose(portForward()).build()))
+        .containsExactly(RiskCode.MOVED_LISTENER);
+  }
+
+  @Test
+  void deniesNoServiceAccountWithoutMesh() {
+    ClusterSpec meshed = cluster(with(null)).mesh(OpenServiceMesh.OSM).build();
+    ClusterSpec allowing = meshed.toBuilder().client(new ServiceAccount("billing", "shop")).build();
+
+    assertThat(risks(allowing, meshed)).containsExactly(RiskCode.REMOVED_CLIENTS);
+    assertThat(risks(allowing, with(null)))
+        .contains(RiskCode.LEFT_MESH)
+        .doesNotContain(RiskCode.REMOVED_CLIENTS);
   }
 
   private static ClusterSpec exposed(ExposureSpec exposure) {

@@ -1,6 +1,8 @@
 package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NetworkPeerSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
@@ -8,8 +10,8 @@ import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -19,32 +21,62 @@ final class NetworkPolicyRisks {
   private NetworkPolicyRisks() {}
 
   /**
-   * Returns the risks of a change.
+   * Returns the risks of a change; none unless both specifications have NetworkPolicies.
    *
+   * @param listeners the names of the listeners for clients that both specifications have
    * @param options the changed options of the policies
    */
   static List<ChangeRisk> of(
-      NetworkPolicySpec before, NetworkPolicySpec after, List<Delta> options) {
+      ClusterSpec deployed, ClusterSpec next, Set<String> listeners, List<Delta> options) {
+    if (deployed.networkPolicies().isEmpty() || next.networkPolicies().isEmpty()) {
+      return List.of();
+    }
+    NetworkPolicySpec before = deployed.networkPolicies().get();
+    NetworkPolicySpec after = next.networkPolicies().get();
     List<ChangeRisk> risks = new ArrayList<>();
     Map<String, List<NetworkPeerSpec>> former = byListener(before);
-    byListener(after)
-        .forEach(
-            (listener, peers) ->
-                shutOut(
-                        "listener " + listener,
-                        Objects.requireNonNullElse(former.remove(listener), List.of()),
-                        peers,
-                        options)
-                    .ifPresent(risks::add));
+    Map<String, List<NetworkPeerSpec>> planned = byListener(after);
+    former.keySet().retainAll(listeners);
+    planned.keySet().retainAll(listeners);
+    planned.forEach(
+        (listener, peers) ->
+            shutOut(
+                    "listener " + listener,
+                    Optional.ofNullable(former.remove(listener)),
+                    peers,
+                    options)
+                .ifPresent(risks::add));
     former
         .keySet()
         .forEach(
             listener ->
                 risks.add(ChangeRisk.ofDeltas(RiskCode.UNRESTRICTED_LISTENER, options, listener)));
     if (!before.scrapers().equals(after.scrapers())) {
-      shutOut("the metrics", before.scrapers(), after.scrapers(), options).ifPresent(risks::add);
+      scrapers(next, after)
+          .ifPresentOrElse(
+              peers ->
+                  shutOut("the metrics", scrapers(deployed, before), peers, options)
+                      .ifPresent(risks::add),
+              () -> risks.add(ChangeRisk.ofDeltas(RiskCode.WIDER_ACCESS, options)));
     }
     return risks;
+  }
+
+  /** Returns the pods that may collect metrics; empty if all may. */
+  private static Optional<List<NetworkPeerSpec>> scrapers(
+      ClusterSpec spec, NetworkPolicySpec policies) {
+    if (!policies.scrapers().isEmpty()) {
+      return Optional.of(policies.scrapers());
+    }
+    if (spec.monitoring().filter(MonitoringSpec::scrapedFromOutside).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        spec.monitoring().stream()
+            .flatMap(monitoring -> monitoring.scrapers().stream())
+            .map(account -> NetworkPeerSpec.builder().namespace(account.namespace()).build())
+            .distinct()
+            .toList());
   }
 
   private static Map<String, List<NetworkPeerSpec>> byListener(NetworkPolicySpec policies) {
@@ -54,19 +86,28 @@ final class NetworkPolicyRisks {
                 peer -> peer.listener().orElse("client"), TreeMap::new, Collectors.toList()));
   }
 
+  /**
+   * Returns the risk for the pods that a port no longer admits.
+   *
+   * @param before the pods that it admits now; empty if it admits all
+   */
   private static Optional<ChangeRisk> shutOut(
-      String port, List<NetworkPeerSpec> before, List<NetworkPeerSpec> after, List<Delta> options) {
+      String port,
+      Optional<List<NetworkPeerSpec>> before,
+      List<NetworkPeerSpec> after,
+      List<Delta> options) {
+    if (before.isEmpty()) {
+      return Optional.of(
+          ChangeRisk.ofDeltas(RiskCode.RESTRICTED_PORT, options, port).naming(texts(after)));
+    }
     List<NetworkPeerSpec> denied =
-        before.stream()
+        before.get().stream()
             .filter(peer -> after.stream().noneMatch(wider -> includes(wider, peer)))
             .toList();
-    if (!before.isEmpty() && denied.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        before.isEmpty()
-            ? ChangeRisk.ofDeltas(RiskCode.RESTRICTED_PORT, options, port).naming(texts(after))
-            : ChangeRisk.ofDeltas(RiskCode.DENIED_PODS, options, port).naming(texts(denied)));
+    return denied.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ChangeRisk.ofDeltas(RiskCode.DENIED_PODS, options, port).naming(texts(denied)));
   }
 
   private static boolean includes(NetworkPeerSpec wider, NetworkPeerSpec peer) {

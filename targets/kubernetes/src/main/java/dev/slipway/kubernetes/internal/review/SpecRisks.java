@@ -2,11 +2,13 @@ package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ExposureSpec;
 import dev.slipway.core.model.ListenerSpec;
 import dev.slipway.core.model.MeshSpec;
+import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -15,9 +17,11 @@ import dev.slipway.kubernetes.internal.detail.FieldPath;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskContext;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,18 +65,11 @@ public final class SpecRisks {
     SpecRisks all = new SpecRisks(deployed, next, changes);
     all.addListenerRisks();
     all.addSecurityRisks();
-    deployed
-        .spec()
-        .networkPolicies()
-        .ifPresent(
-            before ->
-                next.spec()
-                    .networkPolicies()
-                    .ifPresent(
-                        after ->
-                            all.risks.addAll(
-                                NetworkPolicyRisks.of(
-                                    before, after, changes.deltasOf("networkPolicies")))));
+    Set<String> kept = new HashSet<>(ofClients(deployed).keySet());
+    kept.retainAll(ofClients(next).keySet());
+    all.risks.addAll(
+        NetworkPolicyRisks.of(
+            deployed.spec(), next.spec(), kept, changes.deltasOf("networkPolicies")));
     List<Delta> options = new ArrayList<>(changes.deltas());
     if (deployed.spec().quorum().getClass() != next.spec().quorum().getClass()) {
       // A migration copies the metadata, and has risks of its own.
@@ -126,8 +123,7 @@ public final class SpecRisks {
                   || former.security() instanceof ListenerSecurity.GivenSasl
                       != listener.security() instanceof ListenerSecurity.GivenSasl) {
                 risks.add(ofListener(RiskCode.OTHER_PROTOCOL, name, former, listener));
-              } else if (former.port() != listener.port()
-                  || !exposure(deployed, name).equals(exposure(next, name))) {
+              } else if (former.port() != listener.port() || mayMove(name)) {
                 risks.add(ofListener(RiskCode.MOVED_LISTENER, name, former, listener));
               }
               if (isOpen(listener) && !isOpen(former)) {
@@ -163,6 +159,29 @@ public final class SpecRisks {
     return listener.security().accepts(Authentication.NONE);
   }
 
+  /** Checks whether an exposure changes in more than its source ranges, which have own rules. */
+  private boolean mayMove(String listener) {
+    if (exposure(deployed, listener).equals(exposure(next, listener))) {
+      return false;
+    }
+    String exposure = FieldPath.of("listeners").element(listener).property("exposure") + ".";
+    return !changes.deltas().stream()
+        .map(Delta::path)
+        .filter(path -> path.startsWith(exposure))
+        .toList()
+        .equals(List.of(exposure + "sourceRanges"));
+  }
+
+  /** Checks whether the next plan denies a ServiceAccount that {@code allow(...)} doesn't name. */
+  private boolean denies(ServiceAccount account) {
+    return next.spec().mesh().isPresent()
+        || (next.listeners().stream()
+                .anyMatch(
+                    listener -> listener.security().accepts(Authentication.SERVICE_ACCOUNT_TOKEN))
+            && PlannedUsers.of(next).stream()
+                .noneMatch(user -> user.serviceAccount().equals(Optional.of(account))));
+  }
+
   private static Optional<ExposureSpec> exposure(ClusterPlan plan, String listener) {
     return plan.spec().listeners().stream()
         .filter(one -> one.name().equals(listener))
@@ -182,7 +201,7 @@ public final class SpecRisks {
     }
     List<String> removed =
         deployed.spec().clients().stream()
-            .filter(client -> !next.spec().clients().contains(client))
+            .filter(client -> !next.spec().clients().contains(client) && denies(client))
             .map(Object::toString)
             .toList();
     if (!removed.isEmpty()) {

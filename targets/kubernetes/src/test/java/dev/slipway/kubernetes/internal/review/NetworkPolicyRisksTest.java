@@ -2,10 +2,16 @@ package dev.slipway.kubernetes.internal.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.NetworkPolicySpec;
+import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NetworkPolicyRisksTest {
@@ -37,7 +43,54 @@ class NetworkPolicyRisksTest {
         .containsExactly(Risk.Kind.WEAKENS_SECURITY);
   }
 
+  @Test
+  void ignoresPeersOfAddedAndRemovedListeners() {
+    NetworkPolicySpec external =
+        OPEN.toBuilder().client(peer -> peer.listener("external").namespace("shop")).build();
+
+    assertThat(risks(OPEN, external)).isEmpty();
+    assertThat(risks(external, OPEN)).isEmpty();
+  }
+
+  @Test
+  void comparesScrapersWithThoseOfMonitoring() {
+    NetworkPolicySpec named =
+        OPEN.toBuilder()
+            .scraper(peer -> peer.namespace("metrics").podLabel("app", "agent"))
+            .build();
+    MonitoringSpec byAccount =
+        MonitoringSpec.builder().scraper(new ServiceAccount("agent", "metrics")).build();
+    MonitoringSpec byAll = MonitoringSpec.builder().scrapedFromOutside(true).build();
+
+    assertThat(risks(OPEN, named)).isEmpty();
+    assertThat(risks(named, OPEN, byAccount)).isEmpty();
+    assertThat(risks(OPEN, named, byAccount))
+        .extracting(ChangeRisk::code)
+        .containsExactly(RiskCode.DENIED_PODS);
+    assertThat(risks(OPEN, named, byAll))
+        .extracting(ChangeRisk::code)
+        .containsExactly(RiskCode.RESTRICTED_PORT);
+    assertThat(risks(named, OPEN, byAll))
+        .extracting(ChangeRisk::code)
+        .containsExactly(RiskCode.WIDER_ACCESS);
+  }
+
   private static List<ChangeRisk> risks(NetworkPolicySpec before, NetworkPolicySpec after) {
-    return NetworkPolicyRisks.of(before, after, List.of());
+    return risks(before, after, MonitoringSpec.builder().build());
+  }
+
+  private static List<ChangeRisk> risks(
+      NetworkPolicySpec before, NetworkPolicySpec after, MonitoringSpec monitoring) {
+    ClusterSpec plain =
+        ClusterSpec.builder()
+            .quorum(new CombinedKraft())
+            .kafka(kafka -> kafka.brokers(1))
+            .monitoring(monitoring)
+            .build();
+    return NetworkPolicyRisks.of(
+        plain.toBuilder().networkPolicies(before).build(),
+        plain.toBuilder().networkPolicies(after).build(),
+        Set.of("client"),
+        List.of());
   }
 }
