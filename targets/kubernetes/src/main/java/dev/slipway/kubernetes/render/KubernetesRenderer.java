@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
@@ -83,7 +84,7 @@ public final class KubernetesRenderer {
                 PatchedFields.annotate(
                     objects, patches.applyTo(objects, serialization), serialization),
                 serialization,
-                DynamicConfigParts.of(plan),
+                DynamicConfigParts.of(plan, DynamicSettings.of(plan)::include),
                 ConfigObjects.incompleteFiles(workloads)),
             ManifestHeader.of(plan, version),
             serialization)

@@ -1,18 +1,10 @@
-package dev.slipway.kubernetes.render;
+package dev.slipway.kubernetes.internal.image;
 
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerPlan.Audience;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.image.ContainerLayout;
-import dev.slipway.kubernetes.internal.image.DataValidation;
-import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
-import dev.slipway.kubernetes.internal.image.LiveSettings;
-import dev.slipway.kubernetes.internal.image.NodeAgent;
-import dev.slipway.kubernetes.internal.image.RemoteJmx;
-import dev.slipway.kubernetes.internal.image.StartScript;
-import dev.slipway.kubernetes.internal.image.ZooKeeperEntrypoint;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -21,22 +13,25 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Removes those parts of the configuration from digests that can be changed at run time, so that a
- * change of them restarts no pod: {@linkplain DynamicSettings dynamic settings} and listeners for
- * external clients. The declared ports of a container are only informative, unless they are host
- * ports.
+ * change of them restarts no pod: dynamic settings and listeners for external clients. The declared
+ * ports of a container are only informative, unless they are host ports.
  *
  * @see <a
  *     href="https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#ports">Kubernetes:
  *     ports of a container</a>
  */
-final class DynamicConfigParts {
+public final class DynamicConfigParts {
   private static final Pattern COPIES =
       Pattern.compile("[a-z.]+\\.(replication\\.factor|min\\.isr)=.*");
 
@@ -61,11 +56,12 @@ final class DynamicConfigParts {
   private final List<String> kafka;
   private final List<String> controllersWithoutVolumes;
   private final List<String> ofStart;
-  private final DynamicSettings dynamic;
+  private final BiPredicate<String, String> dynamic;
   private final List<ListenerPlan> listeners;
   private final Pattern settings;
 
-  private DynamicConfigParts(ClusterPlan plan, List<ListenerPlan> listeners) {
+  private DynamicConfigParts(
+      ClusterPlan plan, BiPredicate<String, String> dynamic, List<ListenerPlan> listeners) {
     this.plan = plan;
     this.kafka =
         plan.workloads().stream()
@@ -91,7 +87,7 @@ final class DynamicConfigParts {
                     .limit(1)
                     .map(server -> DataValidation.commands(server.folder())))
             .toList();
-    this.dynamic = DynamicSettings.of(plan);
+    this.dynamic = dynamic;
     this.listeners = listeners;
     this.settings =
         Pattern.compile(
@@ -103,10 +99,13 @@ final class DynamicConfigParts {
   /**
    * Creates an instance for a plan. It keeps the listeners in the digests if brokers read them only
    * at their start.
+   *
+   * @param dynamic tests the name and the value of a setting
    */
-  static DynamicConfigParts of(ClusterPlan plan) {
+  public static DynamicConfigParts of(ClusterPlan plan, BiPredicate<String, String> dynamic) {
     return new DynamicConfigParts(
         plan,
+        dynamic,
         plan.listenersChangeLive()
             ? plan.listeners().stream()
                 .filter(listener -> listener.audience() == Audience.OUTSIDERS)
@@ -119,7 +118,7 @@ final class DynamicConfigParts {
    * The list of voters is omitted, because only new nodes read it. So are the bootstrap servers
    * that depend on the number of controllers.
    */
-  String without(String file, String text) {
+  public String without(String file, String text) {
     if (file.equals(StartScript.MEMBERS_FILE)) {
       return "";
     }
@@ -161,14 +160,14 @@ final class DynamicConfigParts {
 
   private boolean isDynamic(String line) {
     int end = line.indexOf('=');
-    return end > 0 && dynamic.include(line.substring(0, end), line.substring(end + 1));
+    return end > 0 && dynamic.test(line.substring(0, end), line.substring(end + 1));
   }
 
   /**
    * Returns the annotations of a pod template from which later deployments detect changes of
    * dynamic settings.
    */
-  Map<String, String> annotations(Map<String, String> files) {
+  public Map<String, String> annotations(Map<String, String> files, UnaryOperator<String> digest) {
     Map<String, String> annotations = new TreeMap<>();
     files.entrySet().stream()
         .filter(file -> isOfKafka(file.getKey()))
@@ -182,8 +181,7 @@ final class DynamicConfigParts {
                       .filter(this::isDynamic)
                       .map(line -> line.substring(0, line.indexOf('=')))
                       .collect(Collectors.joining(" ")));
-              annotations.put(
-                  LiveSettings.ANNOTATION, ConfigHashes.digest(byRestart(lines).toString()));
+              annotations.put(LiveSettings.ANNOTATION, digest.apply(byRestart(lines).toString()));
               annotations.put(
                   Labels.COPIES,
                   lines.stream()
@@ -198,7 +196,7 @@ final class DynamicConfigParts {
    * Returns a template without annotations that repeat a default, since these are no reason for a
    * restart.
    */
-  static PodTemplateSpec withoutDefaults(PodTemplateSpec template) {
+  public static PodTemplateSpec withoutDefaults(PodTemplateSpec template) {
     PodTemplateSpec copy = new PodTemplateSpecBuilder(template).build();
     Map<String, String> annotations = copy.getMetadata().getAnnotations();
     if (annotations != null) {
@@ -211,7 +209,7 @@ final class DynamicConfigParts {
    * Returns a template without the parts that are no reason for a restart: ports that brokers open
    * at run time, options that only matter while a node starts, and defaults.
    */
-  PodTemplateSpec without(PodTemplateSpec template) {
+  public PodTemplateSpec without(PodTemplateSpec template) {
     List<String> ports = listeners.stream().map(listener -> "tcp-" + listener.name()).toList();
     PodTemplateSpec copy =
         new PodTemplateSpecBuilder(withoutDefaults(template))
@@ -239,6 +237,22 @@ final class DynamicConfigParts {
       }
     }
     return copy;
+  }
+
+  /**
+   * Returns the settings that {@link #without} removes from a file, but whose changes restart its
+   * node.
+   */
+  public Set<String> readAtStart(String file, String text) {
+    if (!isOfKafka(file)) {
+      return Set.of();
+    }
+    List<String> lines = text.lines().toList();
+    Set<String> names = new TreeSet<>(byRestart(lines).keySet());
+    lines.stream()
+        .filter(line -> isReplicaDefault(file, line))
+        .forEach(line -> names.add(line.substring(0, line.indexOf('='))));
+    return Set.copyOf(names);
   }
 
   /** Returns the dynamic settings among the lines of a file for which its node restarts. */
