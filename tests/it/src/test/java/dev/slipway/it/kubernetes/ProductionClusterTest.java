@@ -277,7 +277,7 @@ class ProductionClusterTest {
     assertThat(changes.explain())
         .contains("\n  kafka.resources.heap 320Mi → 400Mi")
         .contains(
-            "restart Pod production-broker-2: heap 320Mi → 400Mi",
+            "restart Pod production-broker-2: containers[broker].env[KAFKA_HEAP_OPTS].value ",
             "-Xmx327680k → -Xmx409600k",
             "Topic orders: partitions 6 → 12",
             "allow READ on TOPIC audit");

@@ -8,8 +8,10 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.GoldenFolder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -149,7 +151,35 @@ class DiffTextSimulationTest {
                 cluster(exposed)
                     .kafka(kafka -> kafka.resources(resources -> resources.heap("400Mi")))
                     .build()))
-        .contains("+ listeners[external]", "Restart 3 brokers, one at a time: heap none → 400Mi\n");
+        .contains(
+            "+ listeners[external]",
+            "Restart 3 brokers, one at a time: containers[broker].env[KAFKA_HEAP_OPTS] changes\n");
+  }
+
+  @Test
+  void printsValuesOfUserAsTheyAre() {
+    target.deploy(withMode("ambient")).close();
+
+    Changes changes =
+        target.diff(
+            withMode("none").toBuilder()
+                .kafka(kafka -> kafka.setting("ldap.servers[0].password", "hunter2"))
+                .build());
+
+    assertThat(changes.toString())
+        .contains(
+            "~ kafka.pod.labels[istio.io/dataplane-mode]: ambient → none\n",
+            "+ kafka.settings[\"ldap.servers[0].password\"]: (hidden)\n");
+    assertThat(changes.explain())
+        .contains("spec.template.metadata.labels[istio.io/dataplane-mode] ambient → none");
+    assertThat(changes + changes.explain() + changes.toHtml() + Serialization.asJson(changes))
+        .doesNotContain("hunter2");
+  }
+
+  private ClusterSpec withMode(String mode) {
+    return base.toBuilder()
+        .kafka(kafka -> kafka.pod(pod -> pod.label("istio.io/dataplane-mode", mode)))
+        .build();
   }
 
   private ClusterSpec tutorial(int partitions, String retention) {

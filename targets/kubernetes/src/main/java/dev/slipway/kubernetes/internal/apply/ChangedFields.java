@@ -27,6 +27,7 @@ import dev.slipway.kubernetes.internal.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.planning.InitialMetadata;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -84,9 +85,38 @@ public record ChangedFields(KubernetesSerialization serialization) {
     return ObjectChange.of(wanted, Reason.DIFFERS, causes);
   }
 
-  /** Returns the fields that differ, other than files, as they are printed. */
-  public List<ValueChange> ofWorkload(HasMetadata wanted, HasMetadata there) {
-    return fields(wanted, there).stream().map(ChangedFields::ofPods).toList();
+  /**
+   * Returns the fields in which the pod templates of two StatefulSets differ, without their path.
+   */
+  public List<ValueChange> ofTemplate(StatefulSet wanted, StatefulSet there) {
+    return fields(wanted, there).stream()
+        .filter(field -> field.path().startsWith("spec", "template"))
+        .map(ChangedFields::ofPods)
+        .map(
+            field ->
+                field.path().startsWith("spec", "template")
+                    ? field.at(field.path().skip(2))
+                    : field)
+        .toList();
+  }
+
+  /**
+   * Returns the planned image, resources and variables that the container of a pod doesn't have.
+   * Other fields aren't compared, since admission plugins often change them.
+   */
+  public List<ValueChange> ofContainer(Container wanted, Container there) {
+    Map<FieldPath, Value> after = JsonLeaves.byPath(JsonTrees.of(wanted, serialization));
+    Map<FieldPath, Value> before = JsonLeaves.byPath(JsonTrees.of(there, serialization));
+    FieldPath container = FieldPath.of("containers").element(wanted.getName());
+    return JsonLeaves.changes(before, after).stream()
+        .filter(
+            field ->
+                Set.of("image", "resources", "env").contains(field.path().name(0))
+                    && field.after().isPresent()
+                    && !isDerived(field.path())
+                    && !isSameQuantity(field))
+        .map(field -> ofPods(field.at(container.resolve(field.path()))))
+        .toList();
   }
 
   /** Returns the fields that differ, with their secrets. */
@@ -171,7 +201,7 @@ public record ChangedFields(KubernetesSerialization serialization) {
   }
 
   /** Masks an environment variable, and leaves out the path to the specification of the pods. */
-  public static ValueChange ofPods(ValueChange field) {
+  private static ValueChange ofPods(ValueChange field) {
     FieldPath path = field.path();
     boolean isVariable =
         path.name(-3).equals("env")

@@ -28,6 +28,7 @@ public enum ChangeReason {
   // Restarts
   OUTDATED("it was created with another template or configuration"),
   OTHER_VALUES("%s changes"),
+  REMOVED_SETTING("%s is removed"),
   RESTART_REQUESTED("requested by 'kubectl rollout restart'"),
   METADATA_LOST("the only %s restarts and has no volume, so all topics are lost"),
   PODS_FORBIDDEN("labels or annotations change, and the account may not patch pods"),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The place of a value in a document, such as {@code kafka.topics[orders].partitions}. */
 public record FieldPath(List<Segment> segments) {
@@ -53,6 +54,11 @@ public record FieldPath(List<Segment> segments) {
   /** Appends an element of a list. */
   public FieldPath element(String name) {
     return with(new Segment(name, Notation.ELEMENT));
+  }
+
+  /** Appends the segments of another path. */
+  public FieldPath resolve(FieldPath other) {
+    return new FieldPath(Stream.concat(segments.stream(), other.segments.stream()).toList());
   }
 
   private FieldPath with(Segment segment) {

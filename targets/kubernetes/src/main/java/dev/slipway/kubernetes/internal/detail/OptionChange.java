@@ -22,9 +22,7 @@ public sealed interface OptionChange {
 
   private static FieldPath withoutEntity(FieldPath path) {
     return path.isElement(2) && Set.of("topics", "users", "acls", "quotas").contains(path.name(1))
-        ? new FieldPath(
-            Stream.concat(path.first(2).segments().stream(), path.skip(3).segments().stream())
-                .toList())
+        ? path.first(2).resolve(path.skip(3))
         : path;
   }
 

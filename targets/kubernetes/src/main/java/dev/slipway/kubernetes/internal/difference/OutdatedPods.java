@@ -179,6 +179,26 @@ public final class OutdatedPods {
     return Optional.ofNullable(annotations).map(all -> all.get(RESTARTED_AT));
   }
 
+  /** Checks whether a pod has the template of a StatefulSet, and the files of its hashes. */
+  public static boolean matches(Pod pod, StatefulSet set) {
+    Map<String, String> had = pod.getMetadata().getAnnotations();
+    Map<String, String> template = set.getSpec().getTemplate().getMetadata().getAnnotations();
+    return !isOutdated(pod.getMetadata().getName(), had, template)
+        && !startSettingsChanged(had, template);
+  }
+
+  /**
+   * Returns the dynamic settings that a pod has started with, and that a StatefulSet leaves out.
+   */
+  public static List<String> removedSettings(Pod pod, StatefulSet set) {
+    Set<String> wanted =
+        dynamicSettings(set.getSpec().getTemplate().getMetadata().getAnnotations());
+    return dynamicSettings(pod.getMetadata().getAnnotations()).stream()
+        .filter(name -> !wanted.contains(name))
+        .sorted()
+        .toList();
+  }
+
   private static boolean isOutdated(
       String node, @Nullable Map<String, String> had, Map<String, String> wanted) {
     return !entry(node, wanted).equals(entry(node, had))

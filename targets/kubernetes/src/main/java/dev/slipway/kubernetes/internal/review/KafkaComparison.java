@@ -15,12 +15,14 @@ import dev.slipway.core.problem.MissingProviderException;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.apply.ChangedFields;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.change.NotCompared.Kind;
 import dev.slipway.kubernetes.internal.change.NotCompared.Obstacle;
+import dev.slipway.kubernetes.internal.detail.Cause;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.ConfigurationDrift;
@@ -48,6 +50,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -207,7 +210,20 @@ final class KafkaComparison {
         ofTopics,
         security().map(SecurityUpdater::credentialChanges).orElse(List.of()),
         Stream.concat(certificates.stream(), KafkaChanges.ofUsers(users).stream()).toList(),
-        new RestartCauses(context.target(), difference, deployed).of(outdated));
+        restartCauses());
+  }
+
+  private Map<String, List<Cause>> restartCauses() {
+    Set<String> pods = new TreeSet<>(difference.outdated());
+    pods.addAll(outdated.keySet());
+    return new RestartCauses(
+            difference.rendered(),
+            difference.observed(),
+            deployed.orElse(plan()),
+            difference.metadata().denied().stream()
+                .noneMatch(denied -> denied.resource().equals("pods")),
+            new ChangedFields(context.target().providers().serialization()))
+        .of(pods, outdated);
   }
 
   private ClusterPlan plan() {

@@ -1,27 +1,265 @@
 package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.WorkloadPlan;
+import dev.slipway.kubernetes.internal.apply.ChangedFields;
 import dev.slipway.kubernetes.internal.detail.Cause;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.detail.FieldPath;
+import dev.slipway.kubernetes.internal.detail.Value;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.difference.OutdatedPods;
+import dev.slipway.kubernetes.internal.image.ContainerLayout;
+import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
+import dev.slipway.kubernetes.internal.image.MountedFiles;
+import dev.slipway.kubernetes.internal.image.NodeAgent;
+import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.planning.VolumeSpread;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.render.DynamicSettings;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Finds what differs between each pod that restarts and its planned template and files. */
-record RestartCauses(TargetContext target, Difference difference, Optional<ClusterPlan> deployed) {
+/**
+ * Finds what differs between a pod and its planned template and files. The parts that the hashes of
+ * pods leave out are left out here too, so a difference that needs no restart is never named.
+ */
+final class RestartCauses {
+  private final RenderedPlan rendered;
+  private final ExistingObjects observed;
+  private final ClusterPlan deployed;
+  private final boolean mayPatchPods;
+  private final ChangedFields fields;
+  private final DynamicConfigParts formerParts;
+  private final DynamicConfigParts plannedParts;
+
   /**
-   * Returns the causes by pod.
+   * Creates an instance for one stage of a deployment.
    *
+   * @param deployed the plan of the existing objects
+   * @param mayPatchPods whether the cluster's labels and annotations change without a restart
+   */
+  RestartCauses(
+      RenderedPlan rendered,
+      ExistingObjects observed,
+      ClusterPlan deployed,
+      boolean mayPatchPods,
+      ChangedFields fields) {
+    this.rendered = rendered;
+    this.observed = observed;
+    this.deployed = deployed;
+    this.mayPatchPods = mayPatchPods;
+    this.fields = fields;
+    this.formerParts = dynamicParts(deployed);
+    this.plannedParts = dynamicParts(rendered.plan());
+  }
+
+  private static DynamicConfigParts dynamicParts(ClusterPlan plan) {
+    DynamicSettings dynamic = DynamicSettings.of(plan);
+    return DynamicConfigParts.of(
+        plan, (name, value) -> !dynamic.among(Map.of(name, value)).isEmpty());
+  }
+
+  /**
+   * Returns the causes by pod. A pod is left out if only its hash is known to differ.
+   *
+   * @param restarting the names of the pods that restart
    * @param reported the settings that brokers report with other values than planned, by broker
    */
-  Map<String, List<Cause>> of(Map<String, List<Delta>> reported) {
+  Map<String, List<Cause>> of(Set<String> restarting, Map<String, List<Delta>> reported) {
+    Map<String, Pod> pods = Difference.pods(observed);
     Map<String, List<Cause>> causes = new TreeMap<>();
-    reported.forEach(
-        (pod, settings) -> causes.put(pod, settings.stream().<Cause>map(ValueChange::of).toList()));
+    for (WorkloadPlan workload : rendered.plan().workloads()) {
+      List<Pod> own =
+          PodNames.nodes(rendered.plan(), workload.role()).stream()
+              .filter(restarting::contains)
+              .flatMap(name -> Stream.ofNullable(pods.get(name)))
+              .toList();
+      if (own.isEmpty()) {
+        continue;
+      }
+      StatefulSet wanted = rendered.set(workload.role()).orElseThrow();
+      Optional<Comparison> existing =
+          observed.like(wanted).map(there -> compare(wanted, (StatefulSet) there));
+      for (Pod pod : own) {
+        String name = pod.getMetadata().getName();
+        // After an interrupted deployment, the existing objects are newer than the pod.
+        List<ValueChange> values =
+            existing
+                .filter(sets -> OutdatedPods.matches(pod, sets.there()))
+                .map(sets -> ofNode(name, sets))
+                .orElseGet(() -> ofContainer(pod, wanted));
+        causes.put(
+            name,
+            causes(pod, wanted, withReported(values, reported.getOrDefault(name, List.of()))));
+      }
+    }
+    causes.values().removeIf(List::isEmpty);
     return causes;
+  }
+
+  /** The differences between the templates of a StatefulSet, and the files of its nodes. */
+  private record Comparison(
+      StatefulSet there,
+      List<ValueChange> template,
+      Map<String, Map<String, String>> formerFiles,
+      Map<String, Map<String, String>> plannedFiles) {}
+
+  private Comparison compare(StatefulSet wanted, StatefulSet there) {
+    Map<String, String> incomplete = new TreeMap<>();
+    for (BrokerPlan broker : rendered.plan().brokers()) {
+      if (broker.config().whenKnown().isEmpty()) {
+        incomplete.put(
+            broker.name() + ContainerLayout.BROKER_FILE, broker.config().described().render());
+      }
+    }
+    return new Comparison(
+        there,
+        fields.ofTemplate(without(plannedParts, wanted), without(formerParts, there)),
+        files(there, new MountedFiles(observed.light().toList(), Map.of())),
+        files(wanted, new MountedFiles(rendered.objects(), incomplete)));
+  }
+
+  private static StatefulSet without(DynamicConfigParts parts, StatefulSet set) {
+    return set.edit()
+        .editSpec()
+        .withTemplate(parts.without(set.getSpec().getTemplate()))
+        .endSpec()
+        .build();
+  }
+
+  private static Map<String, Map<String, String>> files(StatefulSet set, MountedFiles mounted) {
+    Map<String, String> files = mounted.of(set, set.getSpec().getTemplate());
+    files.remove(NodeAgent.FILE);
+    return MountedFiles.byNode(set, files);
+  }
+
+  private List<ValueChange> ofNode(String node, Comparison sets) {
+    Map<String, String> before = sets.formerFiles().getOrDefault(node, Map.of());
+    Map<String, String> after = sets.plannedFiles().getOrDefault(node, Map.of());
+    return Stream.concat(
+            sets.template().stream(),
+            JsonLeaves.differing(before, after).stream()
+
+                // Credentials are files of mounted Secrets too, but no manifest has them.
+                .filter(after::containsKey)
+                .flatMap(
+                    file ->
+                        ofFile(file, before.get(file), Objects.requireNonNull(after.get(file)))
+                            .stream()))
+        .toList();
+  }
+
+  private List<ValueChange> ofFile(String file, @Nullable String before, String after) {
+    String former = before == null ? "" : formerParts.without(file, before);
+    String planned = plannedParts.without(file, after);
+    if (before == null || !ChangedFields.hasSettings(file)) {
+      return former.equals(planned)
+          ? List.of()
+          : List.of(
+              ValueChange.of(ValueChange.Kind.FILE, FieldPath.of(file), before, after).asFile());
+    }
+    Set<String> atStart = new HashSet<>(formerParts.readAtStart(file, before));
+    atStart.addAll(plannedParts.readAtStart(file, after));
+    ChangedFields.ofSettings(former, planned)
+        .forEach(setting -> atStart.add(setting.path().name(0)));
+    // A node keeps the value of a removed setting until it restarts.
+    return ChangedFields.ofSettings(before, after).stream()
+        .filter(setting -> setting.after().isEmpty() || atStart.contains(setting.path().name(0)))
+        .toList();
+  }
+
+  private List<ValueChange> ofContainer(Pod pod, StatefulSet wanted) {
+    Container planned = container(plannedParts.without(wanted.getSpec().getTemplate()));
+    return pod.getSpec().getContainers().stream()
+        .filter(container -> container.getName().equals(planned.getName()))
+        .map(
+            container ->
+                new PodTemplateSpecBuilder()
+                    .withNewMetadata()
+                    .endMetadata()
+                    .withNewSpec()
+                    .withContainers(container)
+                    .endSpec()
+                    .build())
+        .flatMap(
+            template ->
+                fields.ofContainer(planned, container(formerParts.without(template))).stream())
+        .toList();
+  }
+
+  private static Container container(PodTemplateSpec template) {
+    return template.getSpec().getContainers().get(0);
+  }
+
+  /** Adds the settings that a broker reports. They replace the values of its file. */
+  private static List<ValueChange> withReported(List<ValueChange> values, List<Delta> reported) {
+    Map<FieldPath, ValueChange> byPath = new LinkedHashMap<>();
+    Stream.concat(values.stream(), reported.stream().map(ValueChange::of))
+        .forEach(value -> byPath.put(value.path(), value));
+    return List.copyOf(byPath.values());
+  }
+
+  private List<Cause> causes(Pod pod, StatefulSet wanted, List<ValueChange> values) {
+    List<Cause> causes = new ArrayList<>();
+    if (!mayPatchPods) {
+      causes.add(ChangeReason.PODS_FORBIDDEN.of());
+    }
+    if (VolumeSpread.keepsPending(pod, observed)) {
+      causes.add(ChangeReason.PENDING_FOR_SPREAD.of());
+    }
+    values.stream()
+        .filter(value -> !(mayPatchPods && isOfCluster(value)))
+        .sorted(Comparator.comparingInt(RestartCauses::rank))
+        .forEach(causes::add);
+    OutdatedPods.removedSettings(pod, wanted).stream()
+        .filter(name -> values.stream().noneMatch(value -> value.path().is(name)))
+        .forEach(name -> causes.add(ChangeReason.REMOVED_SETTING.of(name)));
+    return causes;
+  }
+
+  /** Checks whether a label or an annotation changes because that of the cluster does. */
+  private boolean isOfCluster(ValueChange value) {
+    FieldPath path = value.path();
+    return path.startsWith("metadata")
+        && value.before().equals(ofCluster(deployed.spec(), path))
+        && value.after().equals(ofCluster(rendered.plan().spec(), path));
+  }
+
+  private static Optional<Value> ofCluster(ClusterSpec spec, FieldPath path) {
+    Map<String, String> values = path.name(1).equals("labels") ? spec.labels() : spec.annotations();
+    return Optional.ofNullable(values.get(path.name(2))).map(Value::of);
+  }
+
+  /** Returns the position of a cause. A diff prints only the first ones. */
+  private static int rank(ValueChange value) {
+    if (value.path().name(-1).equals("image")) {
+      return 0;
+    }
+    if (value.kind() == ValueChange.Kind.FILE || value.path().startsWith("metadata")) {
+      return 3;
+    }
+    return value.path().size() == 1 ? 1 : 2;
   }
 }
