@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Quotes those names and values that a reader could take for a part of the diff's own syntax. */
 final class Quotation {
-  private static final Pattern PLAIN_NAME = Pattern.compile("[^\\[\\]\"→…,;= ]+");
+  private static final Pattern PLAIN_NAME = Pattern.compile("[^\\[\\]\"()→…,;= ]+");
   private static final Pattern ODD_VALUE = Pattern.compile("^$|^[ (\\[\"]|[ ,;]$|[→…]|[,;] | \\(");
 
   private Quotation() {}

@@ -35,7 +35,7 @@ public final class SpecChanges {
 
   private static final FieldPath TOPICS = FieldPath.of("kafka", "topics");
   private static final FieldPath LISTENERS = FieldPath.of("listeners");
-  private static final FieldPath PATIENCE = FieldPath.of("monitoring", "prometheus", "patience");
+  private static final FieldPath ALERT_AFTER = FieldPath.of("monitoring", "prometheus", "patience");
 
   /** The lists of which an added or removed element is one change. */
   private static final List<FieldPath> LISTS =
@@ -49,7 +49,7 @@ public final class SpecChanges {
           FieldPath.of("migration", "controllers", "pod", "gracePeriod"),
           FieldPath.of("monitoring", "prometheus", "retention"),
           FieldPath.of("monitoring", "prometheus", "interval"),
-          PATIENCE);
+          ALERT_AFTER);
 
   /** The options that the line of an added part has. */
   private static final List<FieldPath> OUTLINED =
@@ -185,7 +185,9 @@ public final class SpecChanges {
     Optional<ValueChange> element = element(option.path());
     if (element.isEmpty()) {
       FieldPath path =
-          option.path().equals(PATIENCE) ? PATIENCE.first(2).property("alertAfter") : option.path();
+          option.path().equals(ALERT_AFTER)
+              ? ALERT_AFTER.first(2).property("alertAfter")
+              : option.path();
       return new OptionChange.OfValue(masked(option).at(path), List.of());
     }
     FieldPath path = element.get().path();

@@ -1,0 +1,70 @@
+package dev.slipway.kubernetes.internal.engine;
+
+import static dev.slipway.testing.FailureCodes.hasCode;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.NotCompared;
+import dev.slipway.kubernetes.internal.change.NotCompared.Kind;
+import dev.slipway.kubernetes.internal.change.NotCompared.Obstacle;
+import dev.slipway.kubernetes.internal.change.OptionChanges;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that an update doesn't change topics whose present state is unknown. */
+class ApprovalsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "KAFKA, NO_RESPONSE",
+    "KAFKA, FAILED_REQUEST",
+    "TOPICS, FAILED_REQUEST",
+    "INTERRUPTED_TOPICS, FAILED_REQUEST"
+  })
+  void refusesUpdateIfReadyBrokersDontReportTopics(Kind kind, Obstacle obstacle) {
+    NotCompared part = NotCompared.of(kind, obstacle, "timed out");
+
+    assertThatThrownBy(
+            () -> Approvals.requireAccepted("shop", Set.of(Risk.Kind.IRREVERSIBLE), without(part)))
+        .satisfies(hasCode(FailureCode.TIMED_OUT))
+        .hasMessageContainingAll("the risks of the update are unknown", part.toString());
+    assertThatCode(
+            () -> Approvals.requireAccepted("shop", Set.of(Risk.Kind.DELETES_DATA), without(part)))
+        .doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KAFKA, NO_READY_BROKER", "USERS, FAILED_REQUEST", "SINGLE_BROKERS, UNREADY_BROKERS"})
+  void acceptsUpdateWithoutOtherParts(Kind kind, Obstacle obstacle) {
+    assertThatCode(
+            () ->
+                Approvals.requireAccepted(
+                    "shop", Set.of(), without(NotCompared.of(kind, obstacle, "topics"))))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void refusesUpdateWhateverTheFailureSays() {
+    NotCompared part = NotCompared.of(Kind.TOPICS, Obstacle.FAILED_REQUEST, "no broker is ready");
+
+    assertThatThrownBy(() -> Approvals.requireAccepted("shop", Set.of(), without(part)))
+        .satisfies(hasCode(FailureCode.TIMED_OUT));
+  }
+
+  private static ChangeSet without(NotCompared part) {
+    return new ChangeSet(
+        List.of(),
+        OptionChanges.NONE,
+        List.of(),
+        Set.of(),
+        List.of(),
+        List.of(part),
+        "",
+        List.of());
+  }
+}
