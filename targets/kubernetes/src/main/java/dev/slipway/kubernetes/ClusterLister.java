@@ -1,9 +1,11 @@
 package dev.slipway.kubernetes;
 
+import dev.slipway.core.problem.ApplyException;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StateLocation;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -26,7 +28,7 @@ final class ClusterLister {
             page ->
                 page.stream()
                     .filter(ClusterLister::isState)
-                    .map(state -> of(state, target))
+                    .flatMap(state -> of(state, target).stream())
                     .toList())
         .stream()
         .sorted(Comparator.comparing(ManagedCluster::namespace).thenComparing(ManagedCluster::name))
@@ -43,12 +45,21 @@ final class ClusterLister {
         && map.getData().containsKey(OwnerObject.FORM);
   }
 
-  private static ManagedCluster of(ConfigMap state, TargetContext target) {
-    return new ManagedCluster(
-        name(state),
-        state.getMetadata().getNamespace(),
-        DeployedSpec.of(name(state), Stream.of(state), target.providers())
-            .map(spec -> spec.kafka().version()),
-        DeploymentAnnotations.isUnfinished(state));
+  /** Returns the cluster of a state ConfigMap; empty if the ConfigMap is a copy. */
+  private static Optional<ManagedCluster> of(ConfigMap state, TargetContext target) {
+    try {
+      return Optional.of(
+          new ManagedCluster(
+              name(state),
+              state.getMetadata().getNamespace(),
+              DeployedSpec.of(name(state), Stream.of(state), target.providers())
+                  .map(spec -> spec.kafka().version()),
+              DeploymentAnnotations.isUnfinished(state)));
+    } catch (ApplyException e) {
+      if (e.code() != StateLocation.COPY) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 }

@@ -603,7 +603,7 @@ public final class KubernetesTarget implements Target<KubernetesDeployment> {
 
   /**
    * Lists the clusters that Slipway has deployed, which needs {@code list} of ConfigMaps in all
-   * namespaces.
+   * namespaces. Copies of a cluster's state with another name or namespace are left out.
    *
    * @throws ApplyException if they can't be listed
    */

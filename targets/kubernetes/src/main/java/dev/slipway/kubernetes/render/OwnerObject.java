@@ -19,6 +19,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.Workload;
+import dev.slipway.kubernetes.internal.state.StateLocation;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -187,9 +188,17 @@ public final class OwnerObject {
    * @return empty if the ConfigMap contains no specification
    * @throws MalformedSpecException if the specification is of another version, or has a mesh or
    *     exposure that is not on the class path
+   * @throws ApplyException if the ConfigMap is a copy with another name or namespace
    */
   public static Optional<ClusterSpec> spec(ConfigMap object, SpecJson json, SecretSource secrets) {
-    return entry(object, SPEC).map(document -> json.read(resolved(document, secrets)));
+    Optional<ClusterSpec> spec =
+        entry(object, SPEC).map(document -> json.read(resolved(document, secrets)));
+    spec.ifPresent(read -> requireOriginal(object, read.name(), read.namespaces().kafka()));
+    return spec;
+  }
+
+  private static void requireOriginal(ConfigMap object, String cluster, String namespace) {
+    StateLocation.of(object).requireOriginal(cluster, namespace, name(cluster));
   }
 
   /**
@@ -253,16 +262,24 @@ public final class OwnerObject {
    * @param spec the specification that {@link #spec} returned
    * @param secrets the source of the secrets; those that may not be read are masked
    * @return empty if the ConfigMap contains no plan, or one of another version
+   * @throws ApplyException if the ConfigMap is a copy in which only the specification was adapted
    */
   public static Optional<ClusterPlan> plan(
       ConfigMap object, ClusterSpec spec, SpecJson json, SecretSource secrets) {
     try {
-      return entry(object, PLAN)
-          .map(
-              document ->
-                  PlanJson.of(json)
-                      .read(
-                          document, spec, (node, setting) -> ofNode(node, setting, spec, secrets)));
+      Optional<ClusterPlan> plan =
+          entry(object, PLAN)
+              .map(
+                  document ->
+                      PlanJson.of(json)
+                          .read(
+                              document,
+                              spec,
+                              (node, setting) -> ofNode(node, setting, spec, secrets)));
+      plan.flatMap(read -> read.workload(NodeRole.BROKER))
+          .ifPresent(
+              brokers -> requireOriginal(object, spec.name(), brokers.identity().namespace()));
+      return plan;
     } catch (MalformedSpecException ofAnotherVersion) {
       return Optional.empty();
     }
