@@ -12,6 +12,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.image.DataGuard;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StateLocation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -64,7 +65,14 @@ public record TakeoverState(
         .getItems()
         .stream()
         .findFirst()
-        .map(stored -> parse(stored, target));
+        .map(stored -> parse(stored, target).requireStoredIn(stored));
+  }
+
+  private TakeoverState requireStoredIn(ConfigMap object) {
+    StateLocation.of(object)
+        .requireOriginal(
+            cluster, foreign.spec().namespaces().kafka(), DataGuard.configMap(cluster));
+    return this;
   }
 
   private static TakeoverState parse(ConfigMap stored, TargetContext target) {
