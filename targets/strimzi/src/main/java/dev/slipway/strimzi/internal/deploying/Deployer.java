@@ -74,6 +74,7 @@ public final class Deployer implements AutoCloseable {
     this.client = ResourceClient.of(target.client(), names);
     this.namespaces = new Namespaces(target.client(), spec);
     this.offline = StrimziPlanner.plan(spec, client.api(), Optional.empty(), Optional.empty());
+    StoredSpec.requireNoCopy(client, target.providers().json());
   }
 
   /** Plans the cluster, compares it with the existing resources, and refuses what can't work. */

@@ -1,13 +1,16 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.text.CompressedText;
+import dev.slipway.core.json.MalformedSpecException;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.state.StateLocation;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Kind;
+import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.io.IOException;
 import java.util.Map;
@@ -27,13 +30,22 @@ public final class StoredSpec {
     return Map.of(KEY, CompressedText.encode(json));
   }
 
+  /**
+   * Reads the specification; empty if none is stored.
+   *
+   * @throws ApplyException if the Secret is damaged, or is a copy with another name or namespace
+   */
   public static Optional<ClusterSpec> read(ResourceClient client, SpecJson json) {
     Resource secret = client.get(Kind.SECRET, client.names().state()).orElse(null);
     if (secret == null) {
       return Optional.empty();
     }
     try {
-      return Optional.of(json.read(CompressedText.decode(secret.text("/data/" + KEY).orElse(""))));
+      ClusterSpec spec = json.read(CompressedText.decode(secret.text("/data/" + KEY).orElse("")));
+      Names original = Names.of(spec);
+      new StateLocation(secret.kind().word(), client.names().namespace(), secret.name())
+          .requireOriginal(original.cluster(), original.namespace(), original.state());
+      return Optional.of(spec);
     } catch (IOException e) {
       throw new ApplyException(
           FailureCode.STATE_UNREADABLE,
@@ -43,6 +55,19 @@ public final class StoredSpec {
               + KEY
               + " holds no valid specification.\n  fix: deploy the specification again",
           e);
+    }
+  }
+
+  /** Refuses a copy of another cluster's Secret. A deployment replaces an unreadable Secret. */
+  static void requireNoCopy(ResourceClient client, SpecJson json) {
+    try {
+      var unused = read(client, json);
+    } catch (MalformedSpecException ofAnotherVersion) {
+      // The location of such a specification is unknown.
+    } catch (ApplyException e) {
+      if (e.code() != FailureCode.STATE_UNREADABLE) {
+        throw e;
+      }
     }
   }
 
