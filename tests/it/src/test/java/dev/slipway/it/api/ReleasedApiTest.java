@@ -18,17 +18,10 @@ class ReleasedApiTest {
   @ParameterizedTest
   @EnumSource
   void hasNoBreakingChange(Release release) throws IOException {
-    StringBuilder released = new StringBuilder();
-    for (Path file : release.files("api")) {
-      released.append(Files.readString(file));
-    }
-    StringBuilder present = new StringBuilder();
-    for (PublishedModule module : PublishedModule.all()) {
-      present.append(module.api());
-    }
+    String released = api(release);
 
-    assertThat(released.toString().lines()).hasSizeGreaterThan(2_000);
-    assertThat(BreakingChanges.between(released.toString(), present.toString()))
+    assertThat(released.lines()).hasSizeGreaterThan(2_000);
+    assertThat(BreakingChanges.between(released, presentApi()))
         .as(
             "changes that break released programs (expected: none). Keep what was removed, mark it"
                 + " @Deprecated and let it call its replacement; make new methods of interfaces"
@@ -44,6 +37,74 @@ class ReleasedApiTest {
         .extracting(module -> module.name() + ".txt")
         .containsAll(
             release.files("api").stream().map(file -> file.getFileName().toString()).toList());
+  }
+
+  /** Tests a fixed release: a later one doesn't raise this limit. */
+  @Test
+  void addsNothingToInternalTypes() throws IOException {
+    String released = api(Release.FIFTH);
+
+    assertThat(released)
+        .containsPattern("(?m)\\.ClusterAdmin: .* internal$")
+        .containsPattern("(?m)\\.Delta: .* internal$");
+    assertThat(InternalApiGrowth.between(released, presentApi()))
+        .as(
+            "additions to frozen internal types, and new types with @API(status = INTERNAL)"
+                + " (expected: none). New requests go into an internal interface, and new data"
+                + " into an internal type, both in a package named internal")
+        .isEmpty();
+  }
+
+  private static String api(Release release) throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (Path file : release.files("api")) {
+      text.append(Files.readString(file));
+    }
+    return text.toString();
+  }
+
+  private static String presentApi() throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (PublishedModule module : PublishedModule.all()) {
+      text.append(module.api());
+    }
+    return text.toString();
+  }
+
+  @Test
+  void findsGrowthOfInternalTypes() {
+    String released =
+        """
+        a.Admin: public interface internal
+          public abstract void close()
+        a.Admin$Result: public record
+        a.AdminOptions: public record
+        a.Marked: public class
+        a.Unmarked: public class internal
+        """;
+    String present =
+        """
+        a.Admin: public interface deprecated internal
+          deprecated public abstract void close()
+          public default void flush()
+        a.Admin$Request: public record
+        a.Admin$Result: public record
+          public int size()
+        a.AdminOptions: public record
+          public int size()
+        a.Marked: public class internal
+        a.New: public class internal
+        a.Unmarked: public class
+        """;
+
+    assertThat(InternalApiGrowth.between(released, present))
+        .containsExactlyInAnyOrder(
+            "a.Admin: public default void flush()",
+            "a.Admin$Request: public record",
+            "a.Admin$Result: public int size()",
+            "a.Marked: public class internal",
+            "a.New: public class internal",
+            "a.Unmarked: public class");
   }
 
   @Test

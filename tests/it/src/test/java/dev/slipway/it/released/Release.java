@@ -12,7 +12,8 @@ public enum Release {
   FIRST("cbee35fc"),
   SECOND("96d3dd9f"),
   THIRD("0b777082"),
-  FOURTH("9d6b7584");
+  FOURTH("9d6b7584"),
+  FIFTH("ef088c69");
 
   private final String commit;
 

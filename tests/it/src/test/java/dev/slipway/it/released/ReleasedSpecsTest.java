@@ -35,11 +35,12 @@ class ReleasedSpecsTest {
     specs.putAll(ReleasedSecuredSpecs.all());
     specs.putAll(ReleasedLayoutSpecs.all());
     specs.putAll(ReleasedOriginSpecs.all());
+    specs.putAll(ReleasedServiceSpecs.all());
     return specs;
   }
 
   private static String name(Path file) {
-    return file.getFileName().toString().replace(".json", "");
+    return file.getFileName().toString().replaceFirst("\\.\\w+$", "");
   }
 
   @ParameterizedTest
@@ -50,6 +51,16 @@ class ReleasedSpecsTest {
 
     assertThat(json.read(document)).isEqualTo(expected);
     assertThat(json.write(expected)).isEqualTo(document);
+  }
+
+  static List<Path> yamlFiles() {
+    return Release.FIFTH.files("yaml");
+  }
+
+  @ParameterizedTest
+  @MethodSource("yamlFiles")
+  void keepsMeaningOfYaml(Path file) throws IOException {
+    assertThat(json.read(Files.readString(file))).isEqualTo(expected().get(name(file)));
   }
 
   @Test

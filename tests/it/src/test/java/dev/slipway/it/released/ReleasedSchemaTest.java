@@ -1,0 +1,78 @@
+package dev.slipway.it.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.slipway.core.json.SpecJson;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the JSON Schema accepts the documents that the released one accepts. */
+class ReleasedSchemaTest {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String SAMPLE =
+      """
+      {'required': ['name'], 'additionalProperties': false,
+       'properties': {
+         'name': {'type': 'string'}, 'gone': {'type': 'string'},
+         'port': {'type': ['integer', 'string'], 'minimum': 1, 'maximum': 9},
+         'modes': {'items': {'enum': ['A', 'B']}}},
+       'allOf': [{'if': {'const': 'a'}, 'then': {'$ref': 'A'}}]}
+      """;
+
+  @Test
+  void addsNoRestriction() throws IOException {
+    JsonNode released = JSON.readTree(Release.FIFTH.resolve("cluster-spec.schema.json").toFile());
+
+    assertThat(released.path("definitions")).hasSizeGreaterThan(40);
+    assertThat(SchemaRestrictions.between(released, JSON.readTree(SpecJson.schema())))
+        .as("places at which the schema refuses documents that a release accepts")
+        .isEmpty();
+  }
+
+  @Test
+  void findsRestrictions() throws IOException {
+    String present =
+        """
+        {'required': ['name', 'port'], 'additionalProperties': false,
+         'properties': {
+           'name': {'type': 'string', 'pattern': 'a'},
+           'port': {'type': 'integer', 'minimum': 2, 'maximum': 8},
+           'modes': {'items': {'enum': ['A']}}},
+         'allOf': []}
+        """;
+
+    assertThat(SchemaRestrictions.between(schema(SAMPLE), schema(present)))
+        .containsExactlyInAnyOrder(
+            "#/required",
+            "#/properties/name/pattern",
+            "#/properties/gone",
+            "#/properties/port/type",
+            "#/properties/port/minimum",
+            "#/properties/port/maximum",
+            "#/properties/modes/items/enum",
+            "#/allOf/a");
+  }
+
+  @Test
+  void ignoresExtensions() throws IOException {
+    String present =
+        """
+        {'additionalProperties': false, 'description': 'A sample.',
+         'properties': {
+           'name': {'type': ['string', 'integer']}, 'gone': {'type': 'string'}, 'added': {},
+           'port': {'type': ['integer', 'string'], 'minimum': 0},
+           'modes': {'items': {'enum': ['A', 'B', 'C']}}},
+         'allOf': [
+           {'if': {'const': 'b'}, 'then': {'$ref': 'B'}},
+           {'if': {'const': 'a'}, 'then': {'$ref': 'A'}}]}
+        """;
+
+    assertThat(SchemaRestrictions.between(schema(SAMPLE), schema(present))).isEmpty();
+  }
+
+  private static JsonNode schema(String text) throws IOException {
+    return JSON.readTree(text.replace('\'', '"'));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.slipway.it.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.ManagedClusterStatus;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Step;
+import dev.slipway.testing.ApiServerExtension;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the status and the diff of clusters with a stored failure, an interrupted update, or
+ * labels. The objects are in a real API server that runs no pods.
+ */
+@Tag("api-server")
+@Execution(ExecutionMode.SAME_THREAD)
+@ResourceLock(RestoredObjects.NODES)
+class ReleasedStatusApiServerTest {
+  @RegisterExtension static final ApiServerExtension API = new ApiServerExtension();
+
+  @RegisterExtension final RestoredObjects restored = new RestoredObjects(API);
+
+  private final KubernetesTarget target = KubernetesTarget.of(API.client());
+
+  @Test
+  void readsStoredFailure() throws IOException {
+    restored.create(StoredObjects.of(Release.FIFTH, "failed"));
+
+    assertThat(target.status("shop", "labelled"))
+        .usingRecursiveComparison()
+        .ignoringFields("nodes.reason")
+        .isEqualTo(ReleasedResultsTest.read("status-failed", ManagedClusterStatus.class));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pending-update, teams", "last-stage, staged"})
+  void reportsInterruptedUpdate(String state, String namespace) throws IOException {
+    // With the Lease of the killed caller, the change would count as running until it expires.
+    restored.create(
+        new StoredObjects(
+            StoredObjects.of(Release.FIFTH, state).all().stream()
+                .filter(object -> !(object instanceof Lease))
+                .toList()));
+
+    ManagedClusterStatus status = target.status("shop", namespace);
+
+    assertThat(status.phase()).isEqualTo(ManagedClusterStatus.Phase.FAILED);
+    assertThat(status.lastFailure().orElseThrow().code()).isEqualTo(FailureCode.INTERRUPTED);
+  }
+
+  /** Tests the digests of settings, and the keys that claims have from the cluster. */
+  @Test
+  void restartsNoPodAndFindsLabelsOfCluster() throws IOException {
+    restored.create(StoredObjects.of(Release.FIFTH, "labelled"));
+
+    Changes same = target.diff(ReleasedServiceSpecs.labelled());
+    Changes unlabelled = target.diff(ReleasedServiceSpecs.unlabelled());
+
+    assertThat(same.steps())
+        .as("%s", same)
+        .extracting(Step::kind)
+        .doesNotContainAnyElementsOf(List.of(Step.Kind.RESTART, Step.Kind.LABELS));
+    assertThat(unlabelled.steps())
+        .as("%s", unlabelled)
+        .noneMatch(step -> step.kind() == Step.Kind.RESTART)
+        .filteredOn(step -> step.kind() == Step.Kind.LABELS)
+        .flatExtracting(Step::changes)
+        .extracting(Changes.Change::object)
+        .anyMatch(object -> object.endsWith("data-shop-broker-0"));
+  }
+}

@@ -1,0 +1,51 @@
+package dev.slipway.it.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.internal.planning.LastStage;
+import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.spi.ProviderSource;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** Tests the stored state that an interrupted update leaves for the next call. */
+class ReleasedUpdatesTest {
+  private final ProviderSource providers =
+      ProviderSource.of(ReleasedUpdatesTest.class.getClassLoader());
+
+  @Test
+  void readsPendingTopicsAndUsers() throws IOException {
+    StoredObjects objects = StoredObjects.of(Release.FIFTH, "pending-update");
+
+    assertThat(objects.plan("shop", providers).spec())
+        .isEqualTo(ReleasedServiceSpecs.withTeam(ReleasedServiceSpecs.teams()));
+    assertThat(AnnotationKey.PENDING.of(objects.owner("shop")))
+        .containsExactlyInAnyOrder("topic:returns", "user:desk");
+  }
+
+  /** Tests the texts by which other processes recognize an update, and wait for it. */
+  @Test
+  void keepsPurposeAndStepsOfUpdate() throws IOException {
+    Lease lease =
+        StoredObjects.of(Release.FIFTH, "pending-update")
+            .find(Lease.class, "shop-slipway")
+            .orElseThrow();
+
+    assertThat(lease.getMetadata().getAnnotations())
+        .containsEntry("slipway.dev/purpose", ClusterLease.UPDATE)
+        .containsEntry("slipway.dev/steps", String.join("; ", ClusterLease.UPDATE_STEPS));
+  }
+
+  @Test
+  void findsLastStageOfInterruptedUpgrade() throws IOException {
+    StoredObjects objects = StoredObjects.of(Release.FIFTH, "last-stage");
+    ClusterSpec stored = objects.plan("shop", providers).spec();
+    ClusterSpec goal = ReleasedServiceSpecs.staged("3.9.2");
+
+    assertThat(stored).isNotEqualTo(goal);
+    assertThat(LastStage.of(objects.owner("shop"), stored)).isEqualTo(goal);
+  }
+}
