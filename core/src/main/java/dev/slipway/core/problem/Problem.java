@@ -28,7 +28,7 @@ public record Problem(
    */
   @Override
   public String toString() {
-    return new Finding(code.id(), severity == Severity.WARNING, place, value, expectation, fix)
+    return Finding.ofRecord(code.id(), severity == Severity.WARNING, place, value, expectation, fix)
         .toString();
   }
 }

@@ -13,6 +13,6 @@ import dev.slipway.core.internal.text.Finding;
 public record Obstacle(String place, String value, String expectation, String fix) {
   @Override
   public String toString() {
-    return Finding.of(place, value, expectation, fix).toString();
+    return Finding.ofRecord("", false, place, value, expectation, fix).toString();
   }
 }

@@ -5,31 +5,43 @@ package dev.slipway.core.internal.text;
  * changes are all printed by this type.
  *
  * @param code the code in the manual, such as {@code PLAN-004}; empty if the failure has the code
- * @param value the value; empty if the place has it
- * @param expectation the expected value, or sentences that describe the problem. Only sentences end
- *     with a period.
+ * @param description {@code place: value (expected: …)}, or {@code place: Sentences.}
  */
-public record Finding(
-    String code, boolean isWarning, String place, String value, String expectation, String fix) {
-  /** Creates an error without a code of its own. */
-  public static Finding of(String place, String value, String expectation, String fix) {
-    return new Finding("", false, place, value, expectation, fix);
+public record Finding(String code, boolean isWarning, String description, String fix) {
+  /**
+   * Creates an error with an expected value.
+   *
+   * @param value the value; empty if the place has it
+   */
+  public static Finding of(String place, String value, String expected, String fix) {
+    return new Finding(
+        "", false, expecting(value.isEmpty() ? place : place + ": " + value, expected), fix);
   }
 
   /** Creates an error that sentences describe. */
   public static Finding of(String place, String sentences, String fix) {
-    return of(place, "", sentences, fix);
+    return new Finding("", false, place + ": " + sentences, fix);
   }
 
-  /** Returns {@code place: value (expected: …)}, or {@code place: Sentences.} */
-  public String description() {
-    if (expectation.endsWith(".") && !expectation.endsWith("...")) {
-      return place + ": " + expectation;
-    }
-    return (value.isEmpty() && code.isEmpty() ? place : place + ": " + value)
-        + " (expected: "
-        + expectation
-        + ")";
+  /**
+   * Creates a finding from the components of a public record, such as {@code Problem}.
+   *
+   * @param expectation an expected value or sentences, as {@link Expectations} defines them
+   */
+  public static Finding ofRecord(
+      String code, boolean isWarning, String place, String value, String expectation, String fix) {
+    String found = value.isEmpty() && code.isEmpty() ? place : place + ": " + value;
+    return new Finding(
+        code,
+        isWarning,
+        Expectations.isDescription(expectation)
+            ? place + ": " + expectation
+            : expecting(found, expectation),
+        fix);
+  }
+
+  private static String expecting(String found, String expected) {
+    return found + " (expected: " + expected + ")";
   }
 
   /** Returns the code and the description, with the fix on a separate line. */
@@ -37,7 +49,7 @@ public record Finding(
   public String toString() {
     return (code.isEmpty() ? "" : "[" + code + "] ")
         + (isWarning ? "warning: " : "")
-        + description()
+        + description
         + "\n      fix: "
         + fix;
   }

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.mesh;
 import static dev.slipway.kubernetes.mesh.RenderedObjects.all;
 import static dev.slipway.kubernetes.mesh.RenderedObjects.named;
 
+import dev.slipway.core.internal.text.Expectations;
 import dev.slipway.core.model.MeshRules;
 import dev.slipway.core.plan.MeshPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -125,7 +126,7 @@ public final class MeshLint {
 
   /** Adds the names to sentences, which are printed without the value of their finding. */
   private static String withNames(String what, List<String> names, String because) {
-    return because.endsWith(".")
+    return Expectations.isDescription(because)
         ? "The pods have " + what + " (" + String.join(", ", names) + "). " + because
         : because;
   }

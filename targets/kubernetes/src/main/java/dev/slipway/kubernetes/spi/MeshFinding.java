@@ -38,7 +38,7 @@ public record MeshFinding(
   /** Returns {@code [MESH-005] place: value (expected: …)}, and the fix in a second line. */
   @Override
   public String toString() {
-    return new Finding(code.id(), severity == Severity.WARNING, place, value, expectation, fix)
+    return Finding.ofRecord(code.id(), severity == Severity.WARNING, place, value, expectation, fix)
         .toString();
   }
 }
