@@ -113,13 +113,14 @@ final class KeptOptions {
       if (now != null
           && topic.replicas().isPresent()
           && topic.replicas().getAsInt() < now.orElse(running.brokers())) {
-        add(
-            "kafka.topics[" + topic.name() + "].replicas",
-            Integer.toString(topic.replicas().getAsInt()),
-            "A takeover can't lower the replication factor to "
-                + topic.replicas().getAsInt()
-                + ". Partitions of this topic may have more replicas.",
-            "remove replicas(...) from the topic, and set it after finish()");
+        differences.add(
+            Finding.of(
+                    "kafka.topics[" + topic.name() + "].replicas",
+                    "A takeover can't lower the replication factor to "
+                        + topic.replicas().getAsInt()
+                        + ". Partitions of this topic may have more replicas.",
+                    "remove replicas(...) from the topic, and set it after finish()")
+                .toString());
       }
     }
   }
