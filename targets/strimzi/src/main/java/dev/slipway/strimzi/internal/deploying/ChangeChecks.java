@@ -76,11 +76,16 @@ final class ChangeChecks {
     reasons.add(Finding.of(what, "", expectation, fix));
   }
 
+  private void refuseBecause(FailureCode kind, String what, String sentences, String fix) {
+    codes.add(kind);
+    reasons.add(Finding.of(what, sentences, fix));
+  }
+
   private void checkOtherTarget(ResourceClient client) {
     if (observed.kafka().isEmpty()
         && (client.get(Kind.CONFIG_MAP, OwnerObject.name(cluster)).isPresent()
             || !client.claims(Ownership.selector(cluster)).isEmpty())) {
-      refuse(
+      refuseBecause(
           FailureCode.NOT_OWNED,
           "name",
           "A cluster of KubernetesTarget, or its volumes, have this name. Strimzi can't start on that data.",
@@ -90,13 +95,13 @@ final class ChangeChecks {
 
   private void compare(Resource live, Resource wanted) {
     if (!live.isManagedFor(cluster)) {
-      refuse(
+      refuseBecause(
           FailureCode.NOT_OWNED,
           live.toString(),
           "The resource exists, but Slipway didn't create it for this cluster.",
           "choose another name or namespace; StrimziTarget.read(...) reads a cluster that Slipway didn't deploy");
     } else if (live.text("/metadata/deletionTimestamp").isPresent()) {
-      refuse(
+      refuseBecause(
           FailureCode.CONCURRENT_CHANGE,
           live.toString(),
           "The resource is being deleted.",
@@ -104,7 +109,7 @@ final class ChangeChecks {
     } else if (live.kind() == Kind.KAFKA) {
       if (live.annotation(Resource.PAUSE).equals(Optional.of("true"))
           && live.annotation(Resource.OWN_PAUSE).isEmpty()) {
-        refuse(
+        refuseBecause(
             FailureCode.CONCURRENT_CHANGE,
             live.toString(),
             "The resource is paused, so the operator would ignore the change.",
@@ -142,7 +147,7 @@ final class ChangeChecks {
       return;
     }
     if (live.path("volumes").size() > 1 || live.at("/volumes/0/id").asInt() != 0) {
-      refuse(
+      refuseBecause(
           FailureCode.DATA_AT_RISK,
           "storage of " + owner,
           "The pool has the volumes "
@@ -201,7 +206,7 @@ final class ChangeChecks {
         .forEach(conflicting::add);
     conflicting.removeIf(resource -> resource.isManagedFor(cluster));
     for (Resource resource : conflicting) {
-      refuse(
+      refuseBecause(
           FailureCode.NOT_OWNED,
           resource.toString(),
           "The resource belongs to this cluster and conflicts with the specification, but Slipway didn't create it.",
@@ -220,7 +225,7 @@ final class ChangeChecks {
     }
     for (Resource secret : requests.atOnce(reads).stream().flatMap(Optional::stream).toList()) {
       if (!secret.label("strimzi.io/kind").equals(Optional.of(Kind.USER.word()))) {
-        refuse(
+        refuseBecause(
             FailureCode.NOT_OWNED,
             secret.toString(),
             "The Secret exists, and the operator would overwrite it with the credentials of the user of the same name.",
@@ -239,7 +244,7 @@ final class ChangeChecks {
     List<PersistentVolumeClaim> others = new ArrayList<>(observed.claims());
     others.removeAll(observed.claimsOf(difference.plan()));
     if (!others.isEmpty()) {
-      refuse(
+      refuseBecause(
           FailureCode.DATA_AT_RISK,
           "kept claims "
               + ShortList.of(
@@ -255,7 +260,7 @@ final class ChangeChecks {
             .map(nodes -> nodes.role().word())
             .toList();
     if (!missing.isEmpty()) {
-      refuse(
+      refuseBecause(
           FailureCode.DATA_AT_RISK,
           "kept claims",
           "An earlier cluster has left PersistentVolumeClaims, but none for the first "
@@ -270,7 +275,7 @@ final class ChangeChecks {
     List<String> ids = observed.ofClaims(Labels.CLUSTER_ID);
     if (StrimziPlanner.usesKraft(difference.plan().spec())
         && (ids.size() > 1 || observed.clusterId().isEmpty())) {
-      refuse(
+      refuseBecause(
           FailureCode.DATA_AT_RISK,
           "kept claims "
               + ShortList.of(
@@ -306,7 +311,7 @@ final class ChangeChecks {
           "deploy " + brokers + " brokers first, and then fewer");
     }
     if ("false".equals(recorded.get(NodeRenderer.SECURED)) && difference.keepsOtherUsers()) {
-      refuse(
+      refuseBecause(
           FailureCode.DATA_AT_RISK,
           "security",
           "The kept volumes are from a cluster without secured(...). The operator would delete SCRAM users that the specification lacks, and Slipway can list them only in a running cluster.",
