@@ -1,5 +1,6 @@
 package dev.slipway.exposure;
 
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.TextFormat;
 import java.util.Collections;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class ExposureValidation {
 
   static void requirePort(String what, int port) {
     if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException(what + ": " + port + " (expected: 1-65535)");
+      throw new InvalidValueException(what, port, "1-65535");
     }
   }
 

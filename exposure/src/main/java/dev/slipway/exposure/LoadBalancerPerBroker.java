@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ExposureNeeds;
 import dev.slipway.core.model.ExposureSpec;
@@ -141,10 +142,8 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
 
   private void requireNames() {
     if (host.orElse(null) instanceof HostSource.OfNodes) {
-      throw new IllegalArgumentException(
-          "host: "
-              + HostOptions.describe(host.get())
-              + " (expected: DNS names of the load balancers)");
+      throw new InvalidValueException(
+          "host", HostOptions.describe(host.get()), "DNS names of the load balancers");
     }
     brokerAnnotations.forEach(
         (key, value) -> {
@@ -397,17 +396,20 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   /** Returns the annotations that {@link #annotation} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> annotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
+  public Map<String, String> annotations() {
     return Map.copyOf(annotations);
   }
 
   /** Returns the annotations that {@link #brokerAnnotation} has added, with their placeholders. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> brokerAnnotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
+  public Map<String, String> brokerAnnotations() {
     return brokerAnnotations;
   }
 
   /** Returns the annotations that {@link #bootstrapAnnotation} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> bootstrapAnnotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
+  public Map<String, String> bootstrapAnnotations() {
     return bootstrapAnnotations;
   }
 
@@ -438,17 +440,20 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   /** Returns the load balancer class, if one is set. */
-  @Format(TextFormat.LABEL_KEY) public Optional<String> loadBalancerClass() {
+  @Format(TextFormat.LABEL_KEY)
+  public Optional<String> loadBalancerClass() {
     return loadBalancerClass;
   }
 
   /** Returns the ranges of client addresses that may connect, or an empty list for all. */
-  @Format(TextFormat.CIDR) public List<String> sourceRanges() {
+  @Format(TextFormat.CIDR)
+  public List<String> sourceRanges() {
     return sourceRanges;
   }
 
   /** Returns the requested addresses, or an empty list for any. */
-  @Format(TextFormat.IP_ADDRESS) public List<String> addresses() {
+  @Format(TextFormat.IP_ADDRESS)
+  public List<String> addresses() {
     return addresses;
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.TextFormat;
 import java.time.Duration;
@@ -29,12 +30,10 @@ final class IsoDurations extends SimpleModule {
       try {
         return Duration.parse(TextFormat.QUANTITY.normalize(text));
       } catch (DateTimeParseException e) {
-        throw new IllegalArgumentException(
-            "duration: '"
-                + PrintableText.of(text)
-                + "' (expected: an ISO 8601 duration, such as "
-                + example(text)
-                + ")",
+        throw new InvalidValueException(
+            "duration",
+            "'" + PrintableText.of(text) + "'",
+            "an ISO 8601 duration, such as " + example(text),
             e);
       }
     }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import dev.slipway.core.internal.builder.BuilderStateException;
 import dev.slipway.core.internal.builder.RequiredAttribute;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.ExposureSpec;
@@ -32,11 +33,10 @@ import org.jspecify.annotations.Nullable;
  * one.
  */
 final class JsonErrorTranslator {
-  private static final String NUMBER = "a whole number";
-  private static final String BOOLEAN = "true or false";
 
-  // The form of messages from the classes of the model.
-  private static final Pattern REFUSED = Pattern.compile("(?s)(.*) \\(expected: (.*)\\)");
+  // The form that the manual suggests for the messages of plug-ins, which have no type for it.
+  private static final Pattern OF_PLUG_IN =
+      Pattern.compile("(?s)(?:(.*?): )?(.*) \\(expected: (.*)\\)");
 
   private static final Pattern DUPLICATE = Pattern.compile("Duplicate field '(.*)' for ");
   private static final Pattern SWITCH = Pattern.compile("(: | \\()[^:(]*Feature.*");
@@ -130,13 +130,13 @@ final class JsonErrorTranslator {
 
   private static String expected(@Nullable Class<?> type, JsonNode there) {
     String expected = expected(type);
-    if (expected.equals(NUMBER) && there.asText().matches("-?0\\d+")) {
+    if (isNumber(type) && there.asText().matches("-?0\\d+")) {
       return expected + ", without leading zeros";
     }
     boolean quoted =
         there.isTextual()
-            && ((expected.equals(NUMBER) && there.textValue().matches("-?\\d+"))
-                || (expected.equals(BOOLEAN) && there.textValue().matches("true|false")));
+            && ((isNumber(type) && there.textValue().matches("-?\\d+"))
+                || (isBoolean(type) && there.textValue().matches("true|false")));
     return quoted ? expected + ", without quotes" : expected;
   }
 
@@ -180,33 +180,44 @@ final class JsonErrorTranslator {
               .map(attribute -> '"' + attribute.name() + "\": " + attribute.json())
               .collect(Collectors.joining(", ", "an object with, for example, ", "")));
     }
-    String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-    Matcher refused = REFUSED.matcher(message);
-    if (refused.matches()) {
-      return new MalformedSpecException(
-          place.toString(), withoutName(refused.group(1), place), refused.group(2));
+    if (cause instanceof InvalidValueException invalid) {
+      return refused(invalid.name(), invalid.value(), invalid.expectation(), place);
     }
-    return new MalformedSpecException(place.toString(), place.value(there), message);
+    String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    Matcher ofPlugIn = OF_PLUG_IN.matcher(message);
+    return ofPlugIn.matches()
+        ? refused(ofPlugIn.group(1), ofPlugIn.group(2), ofPlugIn.group(3), place)
+        : new MalformedSpecException(place.toString(), place.value(there), message);
   }
 
-  /** Returns a refused value without the name before it, if the path ends with that name. */
-  private static String withoutName(String value, JsonPath place) {
-    String[] parts = value.split(": ", 2);
-    return parts.length == 2 && place.toString().endsWith("." + parts[0]) ? parts[1] : value;
+  /** Reports a refused value, without its name if the path ends with that name. */
+  private static MalformedSpecException refused(
+      @Nullable String name, String value, String expectation, JsonPath place) {
+    boolean isNamed = name == null || place.toString().endsWith("." + name);
+    return new MalformedSpecException(
+        place.toString(), isNamed ? value : name + ": " + value, expectation);
+  }
+
+  private static boolean isNumber(@Nullable Class<?> type) {
+    return type == int.class
+        || type == long.class
+        || type == Integer.class
+        || type == OptionalInt.class;
+  }
+
+  private static boolean isBoolean(@Nullable Class<?> type) {
+    return type == boolean.class || type == Boolean.class;
   }
 
   private static String expected(@Nullable Class<?> type) {
     if (type == null) {
       return "another value";
     }
-    if (type == int.class
-        || type == long.class
-        || type == Integer.class
-        || type == OptionalInt.class) {
-      return NUMBER;
+    if (isNumber(type)) {
+      return "a whole number";
     }
-    if (type == boolean.class || type == Boolean.class) {
-      return BOOLEAN;
+    if (isBoolean(type)) {
+      return "true or false";
     }
     if (type.isEnum()) {
       return oneOf(Arrays.stream(type.getEnumConstants()).map(Object::toString).toList());

@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +74,8 @@ public abstract class AclSpec {
   public abstract Resource resource();
 
   /** The name of the resource, or {@code *} for all. */
-  @Format(TextFormat.RESOURCE_NAME) public abstract String name();
+  @Format(TextFormat.RESOURCE_NAME)
+  public abstract String name();
 
   /**
    * The choice to cover all resources whose names begin with {@link #name()}. If unspecified, the
@@ -91,24 +93,19 @@ public abstract class AclSpec {
   public abstract List<Operation> denies();
 
   /** The IP address that brokers see for the client. If unspecified, every address. */
-  @Format(TextFormat.IP_ADDRESS) public abstract Optional<String> host();
+  @Format(TextFormat.IP_ADDRESS)
+  public abstract Optional<String> host();
 
   @Value.Check
   AclSpec check() {
     Require.text("name of the resource", name());
     if (allows().isEmpty() && denies().isEmpty()) {
-      throw new IllegalArgumentException(
-          "ACL for "
-              + PrintableText.of(name())
-              + ": no operation (expected: allow(...) or deny(...))");
+      throw new InvalidValueException(
+          "ACL for " + PrintableText.of(name()), "no operation", "allow(...) or deny(...)");
     }
     if (resource() == Resource.CLUSTER && !name().equals(CLUSTER)) {
-      throw new IllegalArgumentException(
-          "ACL for the cluster: "
-              + PrintableText.of(name())
-              + " (expected: the name "
-              + CLUSTER
-              + ")");
+      throw new InvalidValueException(
+          "ACL for the cluster", PrintableText.of(name()), "the name " + CLUSTER);
     }
     return SpecAttribute.normalize(this, ImmutableAclSpec.builder());
   }

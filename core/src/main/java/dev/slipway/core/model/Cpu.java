@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.slipway.core.internal.text.InvalidValueException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,10 +37,8 @@ public record Cpu(int millis) {
     }
     Matcher cores = CORES.matcher(normal);
     if (!cores.matches()) {
-      throw new IllegalArgumentException(
-          "cpu: '"
-              + PrintableText.of(text)
-              + "' (expected: cores or millicores, as in 2, 1.5 or 500m)");
+      throw new InvalidValueException(
+          "cpu", "'" + PrintableText.of(text) + "'", "cores or millicores, as in 2, 1.5 or 500m");
     }
     String fraction = cores.group(2) == null ? "" : cores.group(2);
     return new Cpu(

@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.slipway.core.internal.text.InvalidValueException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
@@ -35,7 +36,7 @@ public record DataSize(long bytes) {
   /** Rejects less than one byte. */
   public DataSize {
     if (bytes < 1) {
-      throw new IllegalArgumentException("size: " + bytes + " bytes (expected: >= 1)");
+      throw new InvalidValueException("size", bytes + " bytes", ">= 1");
     }
   }
 
@@ -48,12 +49,10 @@ public record DataSize(long bytes) {
   public static DataSize of(String text) {
     Matcher form = FORM.matcher(TextFormat.QUANTITY.normalize(text));
     if (!form.matches()) {
-      throw new IllegalArgumentException(
-          "size: '"
-              + PrintableText.of(text)
-              + "' (expected: a number with Ki, Mi, Gi, Ti, Pi, k, M, G, T or P, as in "
-              + example(text)
-              + ")");
+      throw new InvalidValueException(
+          "size",
+          "'" + PrintableText.of(text) + "'",
+          "a number with Ki, Mi, Gi, Ti, Pi, k, M, G, T or P, as in " + example(text));
     }
     long factor = form.group(2) == null ? 1 : Unit.valueOf(form.group(2)).bytes;
     try {
@@ -63,8 +62,7 @@ public record DataSize(long bytes) {
               .setScale(0, RoundingMode.CEILING)
               .longValueExact());
     } catch (ArithmeticException e) {
-      throw new IllegalArgumentException(
-          "size: '" + PrintableText.of(text) + "' (expected: < 8Ei)", e);
+      throw new InvalidValueException("size", "'" + PrintableText.of(text) + "'", "< 8Ei", e);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.slipway.core.internal.text.InvalidValueException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -338,7 +339,8 @@ public sealed interface ExposureNeeds {
    */
   record SharedNodePort(
       OptionalInt port,
-      @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) Map<String, String> machineLabels)
+      @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
+          Map<String, String> machineLabels)
       implements ExposureNeeds {
     /** Rejects a port outside 1-65535, normalizes the labels and copies the map. */
     public SharedNodePort {
@@ -449,8 +451,7 @@ public sealed interface ExposureNeeds {
     public GivenAddress {
       firstPort.ifPresent(port -> Require.port("first port of the exposure", port));
       if (step != 0 && step != 1) {
-        throw new IllegalArgumentException(
-            "step between the ports of brokers: " + step + " (expected: 0 or 1)");
+        throw new InvalidValueException("step between the ports of brokers", step, "0 or 1");
       }
     }
 
@@ -502,8 +503,7 @@ public sealed interface ExposureNeeds {
     public LoadBalancerOfOwn {
       firstPort.ifPresent(port -> Require.port("first port of the load balancers", port));
       if (step != 0 && step != 1) {
-        throw new IllegalArgumentException(
-            "step between the ports of brokers: " + step + " (expected: 0 or 1)");
+        throw new InvalidValueException("step between the ports of brokers", step, "0 or 1");
       }
 
       bootstrap = bootstrap.map(TextFormat.HOST::normalize);
@@ -654,8 +654,10 @@ public sealed interface ExposureNeeds {
     /** Rejects addresses of Kubernetes nodes, and a port outside 1-65535. */
     public PortRouting {
       if (host instanceof HostSource.OfNodes) {
-        throw new IllegalArgumentException(
-            "host of the proxy: addresses of Kubernetes nodes (expected: a host, a list of hosts or a template)");
+        throw new InvalidValueException(
+            "host of the proxy",
+            "addresses of Kubernetes nodes",
+            "a host, a list of hosts or a template");
       }
       Require.port("first port of the proxy", firstPort);
     }

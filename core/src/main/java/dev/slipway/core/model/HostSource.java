@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.slipway.core.internal.text.InvalidValueException;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,12 +77,10 @@ public sealed interface HostSource {
     public Template {
       template = TextFormat.HOST_TEMPLATE.normalize(template);
       if (!template.contains(ID)) {
-        throw new IllegalArgumentException(
-            "host template: '"
-                + PrintableText.of(template)
-                + "' (expected: "
-                + ID
-                + " where the broker's id goes)");
+        throw new InvalidValueException(
+            "host template",
+            "'" + PrintableText.of(template) + "'",
+            ID + " where the broker's id goes");
       }
     }
 

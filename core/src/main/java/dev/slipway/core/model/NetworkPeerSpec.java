@@ -1,6 +1,7 @@
 package dev.slipway.core.model;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.style.SpecStyle;
 import java.util.Map;
 import java.util.Optional;
@@ -17,23 +18,28 @@ public abstract class NetworkPeerSpec {
   NetworkPeerSpec() {}
 
   /** The listener to which a client is admitted. If unspecified, the listener {@code client}. */
-  @Format(TextFormat.LISTENER_NAME) public abstract Optional<String> listener();
+  @Format(TextFormat.LISTENER_NAME)
+  public abstract Optional<String> listener();
 
   /** The namespace of the pods. This requires Kubernetes 1.21. If unspecified, any. */
-  @Format(TextFormat.NAMESPACE) public abstract Optional<String> namespace();
+  @Format(TextFormat.NAMESPACE)
+  public abstract Optional<String> namespace();
 
   /** The labels that the namespace of the pods must have. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> namespaceLabels();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
+  public abstract Map<String, String> namespaceLabels();
 
   /** The labels that the pods must have. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> podLabels();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
+  public abstract Map<String, String> podLabels();
 
   @Value.Check
   NetworkPeerSpec check() {
     if (namespace().isEmpty() && namespaceLabels().isEmpty() && podLabels().isEmpty()) {
-      throw new IllegalArgumentException(
-          "a client or scraper of the NetworkPolicies: matches all pods (expected: a"
-              + " namespace or a label that selects its pods)");
+      throw new InvalidValueException(
+          "a client or scraper of the NetworkPolicies",
+          "matches all pods",
+          "a namespace or a label that selects its pods");
     }
     return SpecAttribute.normalize(this, ImmutableNetworkPeerSpec.builder());
   }

@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.slipway.core.internal.text.InvalidValueException;
 import java.util.List;
 
 /**
@@ -24,15 +25,10 @@ public record NodeRequirement(
     values = values.stream().map(TextFormat.LABEL_VALUE::normalize).toList();
     boolean compares = operator == Operator.IN || operator == Operator.NOT_IN;
     if (compares == values.isEmpty()) {
-      throw new IllegalArgumentException(
-          "node affinity "
-              + key
-              + " "
-              + operator
-              + ": "
-              + (compares
-                  ? "no values (expected: at least one value)"
-                  : values + " (expected: no value)"));
+      throw new InvalidValueException(
+          "node affinity " + key + " " + operator,
+          compares ? "no values" : values,
+          compares ? "at least one value" : "no value");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.slipway.core.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ public abstract class SaslSpec {
    */
   @Value.Default
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  @Format(TextFormat.OBJECT_NAME) public String source() {
+  @Format(TextFormat.OBJECT_NAME)
+  public String source() {
     return "";
   }
 
@@ -42,7 +44,8 @@ public abstract class SaslSpec {
    * #mechanisms()}, and exclude a Secret and its users. If unspecified, none.
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  @Format(keys = TextFormat.USER_NAME, value = TextFormat.SECRET) public abstract Map<String, String> passwords();
+  @Format(keys = TextFormat.USER_NAME, value = TextFormat.SECRET)
+  public abstract Map<String, String> passwords();
 
   /** The mechanisms that brokers accept. */
   public abstract List<SaslMechanism> mechanisms();
@@ -51,7 +54,8 @@ public abstract class SaslSpec {
    * The names of the listeners at which clients authenticate: {@code client}, and those for
    * external clients. If unspecified, {@code client} with {@link #passwords()}, and otherwise none.
    */
-  @Format(TextFormat.LISTENER_NAME) public abstract List<String> listeners();
+  @Format(TextFormat.LISTENER_NAME)
+  public abstract List<String> listeners();
 
   /**
    * The users that authenticate with PLAIN. Slipway verifies the listeners for clients as the first
@@ -80,8 +84,10 @@ public abstract class SaslSpec {
   @Value.Check
   SaslSpec check() {
     if (source().isBlank() && passwords().isEmpty()) {
-      throw new IllegalArgumentException(
-          "sasl.source: not set (expected: the name of the Secret with the passwords, or password(user, password) for an embedded cluster)");
+      throw new InvalidValueException(
+          "sasl.source",
+          "not set",
+          "the name of the Secret with the passwords, or password(user, password) for an embedded cluster");
     }
     return SpecAttribute.normalize(this, ImmutableSaslSpec.builder());
   }

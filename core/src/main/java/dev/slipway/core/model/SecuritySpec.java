@@ -1,6 +1,7 @@
 package dev.slipway.core.model;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.style.SpecStyle;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,8 @@ public abstract class SecuritySpec {
    * jwks_uri}. Brokers then read new keys by themselves. An embedded cluster uses only a URL of
    * {@code localhost}. If unspecified, brokers have a copy of the keys from the last deployment.
    */
-  @Format(TextFormat.URL) public abstract Optional<String> signingKeys();
+  @Format(TextFormat.URL)
+  public abstract Optional<String> signingKeys();
 
   /**
    * The stage of a running cluster on Kubernetes between plaintext and secured, from 1 to {@value
@@ -109,8 +111,7 @@ public abstract class SecuritySpec {
     Require.atLeast(1, "caGeneration", caGeneration());
     Require.atLeast(0, "trustedCaGeneration", trustedCaGeneration());
     if (migrationStage() < 0 || migrationStage() > MIGRATION_STAGES) {
-      throw new IllegalArgumentException(
-          "migrationStage: " + migrationStage() + " (expected: 0-" + MIGRATION_STAGES + ")");
+      throw new InvalidValueException("migrationStage", migrationStage(), "0-" + MIGRATION_STAGES);
     }
     return SpecAttribute.normalize(this, ImmutableSecuritySpec.builder());
   }

@@ -3,6 +3,7 @@ package dev.slipway.mesh.istio;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.Format;
 import dev.slipway.core.model.MeshRules;
@@ -230,22 +231,26 @@ public final class Istio implements MeshSpec {
   }
 
   /** Returns the revision, or an empty result for the default one. */
-  @Format(TextFormat.LABEL_VALUE) public Optional<String> revision() {
+  @Format(TextFormat.LABEL_VALUE)
+  public Optional<String> revision() {
     return revision;
   }
 
   /** Returns the version, or an empty result for 1.10 or later. */
-  @Format(TextFormat.VERSION) public Optional<String> version() {
+  @Format(TextFormat.VERSION)
+  public Optional<String> version() {
     return version;
   }
 
   /** Returns the trust domain. */
-  @Format(TextFormat.TRUST_DOMAIN) public String trustDomain() {
+  @Format(TextFormat.TRUST_DOMAIN)
+  public String trustDomain() {
     return trustDomain;
   }
 
   /** Returns the namespace of the control plane. */
-  @Format(TextFormat.NAMESPACE) public String controlPlane() {
+  @Format(TextFormat.NAMESPACE)
+  public String controlPlane() {
     return controlPlane;
   }
 
@@ -356,18 +361,17 @@ public final class Istio implements MeshSpec {
   private static Matcher parse(String version) {
     Matcher parsed = VERSION.matcher(version);
     if (!parsed.matches()) {
-      throw new IllegalArgumentException(
-          "version of Istio: '"
-              + PrintableText.of(version)
-              + "' (expected: a version such as 1.22 or 1.22.3)");
+      throw new InvalidValueException(
+          "version of Istio",
+          "'" + PrintableText.of(version) + "'",
+          "a version such as 1.22 or 1.22.3");
     }
     return parsed;
   }
 
   private static String requireText(String what, TextFormat format, String value) {
     if (value.isBlank()) {
-      throw new IllegalArgumentException(
-          what + ": '" + PrintableText.of(value) + "' (expected: not blank)");
+      throw new InvalidValueException(what, "'" + PrintableText.of(value) + "'", "not blank");
     }
     return format.normalize(value);
   }

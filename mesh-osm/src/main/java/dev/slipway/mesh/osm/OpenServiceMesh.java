@@ -3,6 +3,7 @@ package dev.slipway.mesh.osm;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.slipway.core.internal.text.InvalidValueException;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.Format;
 import dev.slipway.core.model.MeshRules;
@@ -185,12 +186,14 @@ public final class OpenServiceMesh implements MeshSpec {
   }
 
   /** Returns the name of the mesh. */
-  @Format(TextFormat.LABEL_VALUE) public String name() {
+  @Format(TextFormat.LABEL_VALUE)
+  public String name() {
     return name;
   }
 
   /** Returns the namespace of the control plane. */
-  @Format(TextFormat.NAMESPACE) public String controlPlane() {
+  @Format(TextFormat.NAMESPACE)
+  public String controlPlane() {
     return controlPlane;
   }
 
@@ -281,8 +284,7 @@ public final class OpenServiceMesh implements MeshSpec {
 
   private static String requireText(String what, TextFormat format, String value) {
     if (value.isBlank()) {
-      throw new IllegalArgumentException(
-          what + ": '" + PrintableText.of(value) + "' (expected: not blank)");
+      throw new InvalidValueException(what, "'" + PrintableText.of(value) + "'", "not blank");
     }
     return format.normalize(value);
   }
