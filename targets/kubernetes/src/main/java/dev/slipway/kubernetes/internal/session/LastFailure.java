@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -54,8 +56,7 @@ public record LastFailure(
         || Set.of(FailureCode.INTERRUPTED, FailureCode.API_SERVER_ERROR).contains(failure.code())) {
       return;
     }
-    // Accounts that read ConfigMaps may not be allowed to read the quoted logs of pods.
-    String message = String.valueOf(failure.getMessage()).replaceAll("\n {6}.*", "");
+    String message = withoutLogs(failure);
     try {
       DeploymentAnnotations annotations = new DeploymentAnnotations(target, cluster);
       String json =
@@ -72,6 +73,24 @@ public record LastFailure(
     } catch (JsonProcessingException | KubernetesClientException e) {
       thrown.addSuppressed(e);
     }
+  }
+
+  /**
+   * Returns the message without the quoted logs of pods, which an account that reads ConfigMaps may
+   * not be allowed to read. A message can quote those of its causes.
+   */
+  static String withoutLogs(ProvisioningException failure) {
+    String message = String.valueOf(failure.getMessage());
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof NotReadyException notReady) {
+        for (NodeFailure node : notReady.failures()) {
+          NodeFailure withoutLog =
+              new NodeFailure(node.node(), node.reason(), node.log(), List.of());
+          message = message.replace(node.toString(), withoutLog.toString());
+        }
+      }
+    }
+    return message;
   }
 
   public static Optional<LastFailure> of(ConfigMap state) {
