@@ -101,7 +101,7 @@ public final class EmbeddedDeployment implements Deployment {
     failures.onFailure(
         failure -> {
           Optional.ofNullable(nodes.get(failure.nodeId()))
-              .ifPresent(node -> node.markFailed(failure.reason()));
+              .ifPresent(node -> node.markFailed(failure));
           outOfMemoryListeners.check();
         });
   }

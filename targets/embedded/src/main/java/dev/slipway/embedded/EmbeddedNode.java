@@ -15,6 +15,7 @@ import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.embedded.internal.process.ChildResponse;
 import dev.slipway.embedded.internal.process.LogTail;
 import dev.slipway.embedded.internal.process.NodeDescriptor;
+import dev.slipway.embedded.internal.process.NodeFailure;
 import dev.slipway.embedded.internal.process.NodeProcess;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -43,7 +43,7 @@ public final class EmbeddedNode implements ClusterNode {
   /** The stop of a node whose start took too long. The next start waits for it. */
   private CompletableFuture<@Nullable Void> pendingStop = CompletableFuture.completedFuture(null);
 
-  private volatile @Nullable String failure;
+  private volatile @Nullable NodeFailure failure;
   private volatile boolean killed;
 
   /** Creates a node in the given state. */
@@ -192,10 +192,10 @@ public final class EmbeddedNode implements ClusterNode {
   @Override
   public List<String> lastLogLines() {
     List<String> lines = new ArrayList<>(LogTail.of(log()));
-    String reason = failure;
-    if (reason != null) {
+    NodeFailure last = failure;
+    if (last != null) {
       // The messages of the shutdown may have pushed the reason out of the last lines.
-      lines.add(name() + " ended unexpectedly: " + reason);
+      lines.add(name() + " ended unexpectedly: " + last.reason());
     }
     return lines;
   }
@@ -228,7 +228,7 @@ public final class EmbeddedNode implements ClusterNode {
     State now = state;
     String problem =
         switch (now) {
-          case STOPPED -> Objects.requireNonNullElse(failure, killed ? "killed" : "");
+          case STOPPED -> failure().map(NodeFailure::reason).orElse(killed ? "killed" : "");
           case PAUSED -> "";
           case RUNNING ->
               role() == NodeRole.ZOOKEEPER
@@ -263,13 +263,13 @@ public final class EmbeddedNode implements ClusterNode {
   }
 
   /** Returns why the node ended unexpectedly; empty if it didn't, or has been started since. */
-  Optional<String> failure() {
+  Optional<NodeFailure> failure() {
     return Optional.ofNullable(failure);
   }
 
   /** Records that the node ended unexpectedly. */
-  void markFailed(String reason) {
-    failure = reason;
+  void markFailed(NodeFailure cause) {
+    failure = cause;
     state = State.STOPPED;
   }
 

@@ -2,7 +2,7 @@ package dev.slipway.embedded;
 
 import dev.slipway.core.internal.memory.OutOfMemoryEvents;
 import dev.slipway.core.target.Deployment;
-import dev.slipway.embedded.internal.process.OutOfMemory;
+import dev.slipway.embedded.internal.process.NodeFailure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +34,8 @@ final class OutOfMemoryListeners {
   /** Calls and removes all listeners if a node is stopped because it has run out of memory. */
   synchronized void check() {
     for (EmbeddedNode node : nodes) {
-      Optional<String> reason = node.failure().filter(OutOfMemory::isReason);
+      Optional<String> reason =
+          node.failure().filter(NodeFailure::isOutOfMemory).map(NodeFailure::reason);
       if (reason.isPresent() && isCompletelyReported(node)) {
         String message = "cluster '%s': %s %s".formatted(cluster, node.name(), reason.get());
         List<Consumer<RuntimeException>> waiting = List.copyOf(listeners);

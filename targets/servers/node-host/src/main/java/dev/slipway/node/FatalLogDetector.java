@@ -65,6 +65,11 @@ final class FatalLogDetector {
         : Optional.empty();
   }
 
+  /** Checks whether the exception of a record has a lack of memory among its causes. */
+  static boolean isOutOfMemory(LogRecord logged) {
+    return logged.getThrown() != null && outOfMemory(logged.getThrown()) != null;
+  }
+
   private static @Nullable OutOfMemoryError outOfMemory(Throwable thrown) {
     // The causes can form a cycle.
     Throwable cause = thrown;

@@ -61,7 +61,8 @@ final class NodeLogHandler extends Handler {
     }
     ServerRun node = threads == null ? null : threads.node().orElse(null);
     if (node != null) {
-      FatalLogDetector.in(logged).ifPresent(node::fail);
+      FatalLogDetector.in(logged)
+          .ifPresent(reason -> node.fail(reason, FatalLogDetector.isOutOfMemory(logged)));
       FatalLogDetector.startupFailure(logged).ifPresent(node::setStartupFailure);
     }
   }

@@ -89,9 +89,9 @@ final class ServerRun {
         previous = null;
       }
       server.run(() -> started.complete(null));
-      report("ended unexpectedly");
+      report("ended unexpectedly", false);
     } catch (Throwable failure) {
-      report(FailureText.of(failure));
+      report(FailureText.of(failure), false);
     } finally {
       ended.complete(null);
     }
@@ -107,7 +107,13 @@ final class ServerRun {
 
   /** Reports the node as failed, and stops its remaining threads. */
   void fail(String reason) {
-    if (report(Objects.requireNonNullElse(startupFailure, reason))) {
+    fail(reason, false);
+  }
+
+  /** Reports the node as failed, and whether it has run out of memory. */
+  void fail(String reason, boolean isOutOfMemory) {
+    String ofStartup = startupFailure;
+    if (report(Objects.requireNonNullElse(ofStartup, reason), isOutOfMemory && ofStartup == null)) {
       new Thread(threads, this::stopQuietly, id + "-cleanup").start();
     }
   }
@@ -118,14 +124,14 @@ final class ServerRun {
     fail(error == null ? reason : reason + " after it had logged: " + error);
   }
 
-  private boolean report(String reason) {
+  private boolean report(String reason, boolean isOutOfMemory) {
     if (!ending.compareAndSet(false, true)) {
       return false;
     }
     failure = reason;
     threads.log().write("%s has failed: %s%n".formatted(id, reason));
     if (!started.completeExceptionally(new FailureText.Described(reason))) {
-      broadcaster.sendFailure(id, reason);
+      broadcaster.sendFailure(id, reason, isOutOfMemory);
     }
     return true;
   }

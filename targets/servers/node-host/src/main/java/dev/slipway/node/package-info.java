@@ -36,7 +36,8 @@
  * <tr><td>{@code hello <pid>}</td><td>the child accepts commands</td></tr>
  * <tr><td>{@code done <request>}</td><td>the request has succeeded; its result follows</td></tr>
  * <tr><td>{@code error <request> <reason>}</td><td>the request has failed</td></tr>
- * <tr><td>{@code failed <id> <reason>}</td><td>a started node has ended unexpectedly</td></tr>
+ * <tr><td>{@code failed <id> <reason> <out of memory>}</td><td>a started node has ended
+ *     unexpectedly; the last field is {@code true} or {@code false}</td></tr>
  * </table>
  *
  * <p>A child that may outlive its parent accepts the same commands from other JVMs. Each of them

@@ -17,6 +17,8 @@ class FatalLogDetectorTest {
     String reason = "ran out of memory: Cannot reserve 5 bytes of direct buffer memory";
 
     assertThat(FatalLogDetector.in(logged("Error processing append", error))).contains(reason);
+    assertThat(FatalLogDetector.isOutOfMemory(logged("Error", new IOException(error)))).isTrue();
+    assertThat(FatalLogDetector.isOutOfMemory(logged("Error", new IOException("disk")))).isFalse();
     assertThat(FatalLogDetector.in(logged("Error in response", new IOException("fetch", error))))
         .contains(reason);
   }

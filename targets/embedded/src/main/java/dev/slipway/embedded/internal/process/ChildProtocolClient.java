@@ -212,8 +212,10 @@ final class ChildProtocolClient {
       case "failed" -> {
         String nodeId = event.get(1);
         Path log = running.remove(nodeId);
-        String reason = OutOfMemory.withFix(event.get(2));
-        report(new NodeFailure(nodeId, reason, log == null ? child.hostLog() : log));
+        // The reused JVM of an earlier version sends no fourth field.
+        boolean isOutOfMemory = event.size() > 3 && Boolean.parseBoolean(event.get(3));
+        String reason = isOutOfMemory ? OutOfMemory.withFix(event.get(2)) : event.get(2);
+        report(new NodeFailure(nodeId, reason, log == null ? child.hostLog() : log, isOutOfMemory));
       }
       default ->
           LOG.warn(
@@ -247,11 +249,18 @@ final class ChildProtocolClient {
     } catch (InterruptedException e) {
       code = -1;
     }
-    end = endExpected ? "its JVM was ended" : unexpectedEnd(code);
+    Optional<String> outOfMemory =
+        endExpected ? Optional.empty() : OutOfMemory.ofEnded(child, code);
+    String reason =
+        endExpected
+            ? "its JVM was ended"
+            : outOfMemory.isPresent() ? outOfMemory.get() : unexpectedEnd(code);
+    end = reason;
     greeting.complete(null);
     failPending();
     if (!endExpected) {
-      running.forEach((nodeId, log) -> report(new NodeFailure(nodeId, end, log)));
+      running.forEach(
+          (nodeId, log) -> report(new NodeFailure(nodeId, reason, log, outOfMemory.isPresent())));
       if (!prefix.isEmpty() || channels.isEmpty()) {
         LOG.warn("{}: {}", child.name(), end);
       }
@@ -260,12 +269,8 @@ final class ChildProtocolClient {
   }
 
   private String unexpectedEnd(int code) {
-    return OutOfMemory.ofEnded(child, code)
-        .orElseGet(
-            () ->
-                "%s; last lines of %s: %s"
-                    .formatted(
-                        child.unexpectedExit(process, code), child.hostLog(), lastLogLines()));
+    return "%s; last lines of %s: %s"
+        .formatted(child.unexpectedExit(process, code), child.hostLog(), lastLogLines());
   }
 
   private String lastLogLines() {

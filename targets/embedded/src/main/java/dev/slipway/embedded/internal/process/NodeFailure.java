@@ -19,17 +19,34 @@ public final class NodeFailure extends RuntimeException {
   private final String reason;
   private final Path log;
   private final List<String> lastLines;
+  private final boolean isOutOfMemory;
 
   NodeFailure(String nodeId, String reason, Path log) {
+    this(nodeId, reason, log, false);
+  }
+
+  NodeFailure(String nodeId, String reason, Path log, boolean isOutOfMemory) {
     // Kafka's response has the whole reason of a refusal, and the log adds nothing to it.
-    this(nodeId, reason, log, reason.startsWith(REFUSAL) ? List.of() : LogTail.of(log));
+    this(
+        nodeId,
+        reason,
+        log,
+        reason.startsWith(REFUSAL) ? List.of() : LogTail.of(log),
+        isOutOfMemory);
   }
 
-  private NodeFailure(String nodeId, String failure, Path log, List<String> lastLines) {
-    this(nodeId, log, lastLines, DiskSpace.explain(failure, log.resolveSibling(""), lastLines));
+  private NodeFailure(
+      String nodeId, String failure, Path log, List<String> lastLines, boolean isOutOfMemory) {
+    this(
+        nodeId,
+        log,
+        lastLines,
+        DiskSpace.explain(failure, log.resolveSibling(""), lastLines),
+        isOutOfMemory);
   }
 
-  private NodeFailure(String nodeId, Path log, List<String> lastLines, String reason) {
+  private NodeFailure(
+      String nodeId, Path log, List<String> lastLines, String reason, boolean isOutOfMemory) {
     super(
         lastLines.isEmpty()
             ? "%s: %s%nlog: %s".formatted(nodeId, reason, log)
@@ -39,6 +56,7 @@ public final class NodeFailure extends RuntimeException {
     this.reason = reason;
     this.log = log;
     this.lastLines = lastLines;
+    this.isOutOfMemory = isOutOfMemory;
     if (reason.startsWith(REFUSAL)) {
       initCause(new RequestRefusedException(reason.substring(REFUSAL.length())));
     }
@@ -52,6 +70,11 @@ public final class NodeFailure extends RuntimeException {
   /** Returns the name of the node, or of the child JVM if the failure belongs to no single node. */
   public String nodeId() {
     return nodeId;
+  }
+
+  /** Checks whether a running node has ended because it ran out of memory. */
+  public boolean isOutOfMemory() {
+    return isOutOfMemory;
   }
 
   public String reason() {

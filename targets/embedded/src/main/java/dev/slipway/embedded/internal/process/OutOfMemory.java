@@ -5,9 +5,6 @@ import java.util.Optional;
 /** Describes nodes and child JVMs that have run out of memory, with the limit and the fix. */
 public final class OutOfMemory {
 
-  /** The beginning of all these reasons, also of those that a child JVM sends. */
-  private static final String REASON = "ran out of memory: ";
-
   /** The beginning of the last line of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final String LAST_LINE = "Terminating due to java.lang.OutOfMemoryError: ";
 
@@ -15,11 +12,6 @@ public final class OutOfMemory {
   private static final int EXIT_CODE = 3;
 
   private OutOfMemory() {}
-
-  /** Checks whether the reason of a failure is a lack of memory. */
-  public static boolean isReason(String reason) {
-    return reason.startsWith(REASON);
-  }
 
   /** Describes the end of a JVM; empty if it had another cause. */
   static Optional<String> ofEnded(ChildJvm child, int code) {
@@ -35,9 +27,9 @@ public final class OutOfMemory {
   }
 
   private static String ofHeap(String error, long mebibytes) {
-    return ("%sits JVM, with a heap of %d MiB, ended with OutOfMemoryError: %s\n  fix: set a larger heap for the nodes in the specification, such"
+    return ("ran out of memory: its JVM, with a heap of %d MiB, ended with OutOfMemoryError: %s\n  fix: set a larger heap for the nodes in the specification, such"
             + " as resources(r -> r.heap(\"%dMi\"))")
-        .formatted(REASON, mebibytes, error, 2 * mebibytes);
+        .formatted(mebibytes, error, 2 * mebibytes);
   }
 
   /** Converts a value of {@code -Xmx} that is in bytes or ends with {@code m}. */
@@ -47,9 +39,12 @@ public final class OutOfMemory {
         : Long.parseLong(maxHeap) >> 20;
   }
 
-  /** Adds the fix to the reason of a node that lacks direct memory. The JDK names the limit. */
+  /**
+   * Adds the fix to the reason of a node whose lack of memory is one of direct memory. The JDK
+   * names the limit.
+   */
   static String withFix(String reason) {
-    return isReason(reason) && reason.contains("direct buffer memory")
+    return reason.contains("direct buffer memory")
         ? reason + "\n  fix: set a larger limit with directMemory(size) of the target"
         : reason;
   }

@@ -56,8 +56,8 @@ public final class EventWriter {
     send(Line.of("error", request, reason));
   }
 
-  public void sendFailure(String nodeId, String reason) {
-    send(Line.of("failed", nodeId, reason));
+  public void sendFailure(String nodeId, String reason, boolean isOutOfMemory) {
+    send(Line.of("failed", nodeId, reason, Boolean.toString(isOutOfMemory)));
   }
 
   private void send(String line) {

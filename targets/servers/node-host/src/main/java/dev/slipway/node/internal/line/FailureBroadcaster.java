@@ -15,7 +15,7 @@ public final class FailureBroadcaster {
     present.remove(listener);
   }
 
-  public void sendFailure(String nodeId, String reason) {
-    present.forEach(listener -> listener.sendFailure(nodeId, reason));
+  public void sendFailure(String nodeId, String reason, boolean isOutOfMemory) {
+    present.forEach(listener -> listener.sendFailure(nodeId, reason, isOutOfMemory));
   }
 }
