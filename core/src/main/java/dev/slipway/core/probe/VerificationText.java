@@ -1,5 +1,6 @@
 package dev.slipway.core.probe;
 
+import dev.slipway.core.internal.text.BrokerSubject;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.probe.ProbeResult.Outcome;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes the results of a verification for people. */
@@ -19,7 +18,6 @@ final class VerificationText {
   private static final String LINE = "\n  ";
   private static final int MAX_FAILURES_OF_KIND = 10;
   private static final int MAX_NAMES = 5;
-  private static final Pattern OF_BROKER = Pattern.compile("(.+) of broker (\\d+)");
 
   /** The subjects of probes that check the whole cluster. */
   private static final Set<String> WHOLE_CLUSTER = Set.of("kafka", "zookeeper");
@@ -100,11 +98,11 @@ final class VerificationText {
   private static String subjects(List<ProbeResult> passed) {
     Map<String, List<String>> brokersByName = new LinkedHashMap<>();
     for (ProbeResult result : passed) {
-      Matcher subject = OF_BROKER.matcher(result.subject());
-      if (subject.matches()) {
+      BrokerSubject subject = BrokerSubject.parse(result.subject()).orElse(null);
+      if (subject != null) {
         brokersByName
-            .computeIfAbsent(subject.group(1), name -> new ArrayList<>())
-            .add(subject.group(2));
+            .computeIfAbsent(subject.listener(), name -> new ArrayList<>())
+            .add(Integer.toString(subject.broker()));
       } else {
         brokersByName.putIfAbsent(result.subject(), new ArrayList<>());
       }

@@ -1,5 +1,6 @@
 package dev.slipway.page;
 
+import dev.slipway.core.internal.text.BrokerSubject;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.Secrets;
 import dev.slipway.core.plan.ClusterPlan;
@@ -131,7 +132,9 @@ final class StatusView {
         .forEach(
             result ->
                 listeners.merge(
-                    result.subject().replaceFirst("[^\\w-].*", ""),
+                    BrokerSubject.parse(result.subject())
+                        .map(BrokerSubject::listener)
+                        .orElse(result.subject()),
                     result.passed(),
                     Boolean::logicalAnd));
     return Map.of(

@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.text.BrokerSubject;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.probe.Access.Door;
@@ -27,7 +28,7 @@ record BrokerAddresses(Door door, List<Integer> ids) {
 
   /** Returns the subject of a probe of one broker. */
   String subject(int id) {
-    return door.listener() + " of broker " + id;
+    return new BrokerSubject(door.listener(), id).toString();
   }
 
   /** Checks whether the subject of a probe is this listener, or one broker at it. */

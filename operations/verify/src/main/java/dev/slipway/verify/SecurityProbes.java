@@ -1,5 +1,6 @@
 package dev.slipway.verify;
 
+import dev.slipway.core.internal.text.BrokerSubject;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Stopwatch;
 import dev.slipway.core.internal.user.SharedPermissions;
@@ -78,7 +79,7 @@ final class SecurityProbes {
       }
       for (BrokerPlan broker : cluster.brokers()) {
         all.put(
-            listener.kafkaName() + " of broker " + broker.id(),
+            new BrokerSubject(listener.kafkaName(), broker.id()).toString(),
             timeout -> kafka(secured.broker(broker.id(), listener), listener, secured, timeout));
       }
     }
