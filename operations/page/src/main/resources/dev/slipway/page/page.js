@@ -378,7 +378,7 @@ function render() {
   show('topics',
     element('div', {class: 'scroll'},
       table(['Name', 'Records', 'Partitions', 'Leaders', 'Replicas'], state.topics.topics.map(topicRow), 'No topics.', topics)),
-    topics.some(name => count(name).startsWith('≤')) ? note('≤ Compacted records and transaction markers may be included.') : [],
+    topics.some(name => state.counts[name]?.exact === false) ? note('≤ Compacted records and transaction markers may be included.') : [],
     state.topics.omitted ? note(`${state.topics.omitted} more topics can be chosen under Records.`) : [], old('topics'));
   show('groups', element('div', {class: 'scroll'}, table(['Name', 'Members', 'Lag'],
     state.groups.map(group => [group.name, group.members, group.lag.map(one => lag(group.name, one))]), 'No groups.',

@@ -47,13 +47,14 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
   }
 
   private void refuse(String what, Object value, String expectation, String fix) {
-    findings.refuse(
-        nodes.place() + ", " + what,
-        value,
-        expectation,
-        fix.equals(ReleaseFindings.COPY) && nodes.isZooKeeper()
-            ? "use withoutZooKeeper(), which takes over only the brokers"
-            : fix);
+    findings.refuse(nodes.place() + ", " + what, value, expectation, fix);
+  }
+
+  /** Returns the fix for an obstacle that no upgrade of the release removes. */
+  private String workaround() {
+    return nodes.isZooKeeper()
+        ? "use withoutZooKeeper(), which takes over only the brokers"
+        : ReleaseFindings.COPY;
   }
 
   private void checkRollout() {
@@ -93,7 +94,7 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
     }
     if (set.getSpec().getOrdinals() != null
         && !Integer.valueOf(0).equals(set.getSpec().getOrdinals().getStart())) {
-      refuse("first ordinal", set.getSpec().getOrdinals().getStart(), "0", ReleaseFindings.COPY);
+      refuse("first ordinal", set.getSpec().getOrdinals().getStart(), "0", workaround());
     }
   }
 
@@ -112,7 +113,7 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
           "an emptyDir, whose data is lost with the pod",
           "The data is in an emptyDir volume, and would be lost when the takeover replaces the pods.",
           nodes.isZooKeeper()
-              ? ReleaseFindings.COPY
+              ? workaround()
               : "if you can afford to lose all records, save the specification and any Secret with passwords, uninstall the release or disable its subchart, delete any remaining claims of Kafka and its ZooKeeper, restore the Secret, and deploy the specification; otherwise "
                   + ReleaseFindings.COPY);
       return;
@@ -122,7 +123,7 @@ record NodeChecks(ChartNodes nodes, ReleaseFindings findings) {
           "claim templates",
           templates,
           "A takeover needs exactly one volume claim template, named data, but found {value}. The chart creates it with persistence.enabled=true, and without existingClaim and dataLogDir.",
-          ReleaseFindings.COPY);
+          workaround());
       return;
     }
     StatefulSetPersistentVolumeClaimRetentionPolicy policy =

@@ -32,8 +32,7 @@ record DataCompatibility(ClusterSpec previous) {
         && !KraftMigration.skipsBrokerRollback(previous, next)) {
       obstacles.add(
           "migration: The data is in another phase of the migration to KRaft. Another deployment may have used the folder meanwhile.");
-    } else if (previous.migration().isEmpty()
-        && !describeQuorum(next).equals(describeQuorum(previous))) {
+    } else if (previous.migration().isEmpty() && !hasSameQuorum(previous, next)) {
       obstacles.add(
           "metadata quorum: "
               + describeQuorum(next)
@@ -72,10 +71,20 @@ record DataCompatibility(ClusterSpec previous) {
     return obstacles;
   }
 
-  /**
-   * Describes the metadata quorum. Its members identify each other by number, so their number can't
-   * change.
-   */
+  /** Compares two quorums. Members identify each other by number, so their number can't change. */
+  private static boolean hasSameQuorum(ClusterSpec previous, ClusterSpec next) {
+    MetadataQuorum quorum = next.quorum();
+    if (previous.quorum() instanceof ZooKeeperSpec before) {
+      return quorum instanceof ZooKeeperSpec now && now.servers() == before.servers();
+    }
+    if (previous.quorum() instanceof KraftSpec before) {
+      return quorum instanceof KraftSpec now && now.controllers() == before.controllers();
+    }
+    return previous.quorum() instanceof CombinedKraft
+        ? quorum instanceof CombinedKraft && next.kafka().brokers() == previous.kafka().brokers()
+        : quorum.equals(previous.quorum());
+  }
+
   private static String describeQuorum(ClusterSpec spec) {
     MetadataQuorum quorum = spec.quorum();
     if (quorum instanceof ZooKeeperSpec servers) {

@@ -26,13 +26,22 @@ public final class Quantities {
     boolean negative = time.isNegative();
     Duration size =
         time.toSeconds() == Long.MIN_VALUE ? Duration.ofSeconds(Long.MAX_VALUE) : time.abs();
-    parts.add(count(size.toDays(), "day"));
-    parts.add(size.toHoursPart() + " h");
-    parts.add(size.toMinutesPart() + " min");
-    parts.add(size.toSecondsPart() + " s");
-    parts.add(
-        BigDecimal.valueOf(size.toNanosPart(), 6).stripTrailingZeros().toPlainString() + " ms");
-    parts.removeIf(part -> part.startsWith("0 "));
+    if (size.toDays() > 0) {
+      parts.add(count(size.toDays(), "day"));
+    }
+    if (size.toHoursPart() > 0) {
+      parts.add(size.toHoursPart() + " h");
+    }
+    if (size.toMinutesPart() > 0) {
+      parts.add(size.toMinutesPart() + " min");
+    }
+    if (size.toSecondsPart() > 0) {
+      parts.add(size.toSecondsPart() + " s");
+    }
+    if (size.toNanosPart() > 0) {
+      parts.add(
+          BigDecimal.valueOf(size.toNanosPart(), 6).stripTrailingZeros().toPlainString() + " ms");
+    }
     return parts.isEmpty() ? "0 s" : (negative ? "-" : "") + String.join(" ", parts);
   }
 

@@ -119,19 +119,27 @@ public final class OsmRenderer implements MeshRenderer<OpenServiceMesh> {
     if (mesh.skipsPreflight()) {
       return Stream.of();
     }
+    return findings(mesh, context, client, true);
+  }
+
+  private static Stream<MeshFinding> findings(
+      OpenServiceMesh mesh,
+      RenderContext context,
+      KubernetesClient client,
+      boolean checksManagedFields) {
     OsmState observed = new OsmStateReader(mesh, client).read(context);
     List<Integer> excluded =
         observed.config().value().map(OsmState.Config::excludedInbound).orElse(List.of());
     return Stream.concat(
-        Preflight.findings(mesh, observed),
+        Preflight.findings(mesh, observed)
+            .filter(finding -> checksManagedFields || !Preflight.isOfManagedField(finding)),
         new ExcludedPorts(mesh, context.plan(), excluded).findings().stream());
   }
 
   @Override
   public Stream<MeshFinding> beforePrepare(
       OpenServiceMesh mesh, RenderContext context, KubernetesClient client) {
-    return preflight(mesh, context, client)
-        .filter(finding -> !(mesh.managesMeshConfig() && Preflight.isOfManagedField(finding)));
+    return findings(mesh, context, client, !mesh.managesMeshConfig());
   }
 
   @Override

@@ -74,9 +74,11 @@ final class Preflight {
     return preflight.findings.stream();
   }
 
-  /** Checks whether a finding is about a field that {@code managingMeshConfig()} sets. */
+  /**
+   * Checks whether one of these findings is about a field that {@code managingMeshConfig()} sets.
+   */
   static boolean isOfManagedField(MeshFinding finding) {
-    return finding.fix().equals(MANAGE);
+    return finding.code() == MeshCode.MESH_CONFIG;
   }
 
   private boolean isMeshMissing() {

@@ -7,8 +7,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Checks that the metadata and the pods of a cluster with volumes are as safe as its data. */
 final class DurabilityChecks {
@@ -45,24 +43,19 @@ final class DurabilityChecks {
 
   private static void checkRequests(
       String place, NodeRole role, ResourcesSpec resources, ProblemList problems) {
-    List<String> missing = new ArrayList<>();
-    if (resources.memory().isEmpty() && resources.memoryRequest().isEmpty()) {
-      missing.add("memory");
-    }
-    if (resources.cpu().isEmpty() && resources.cpuLimit().isEmpty()) {
-      missing.add("cpu");
-    }
-    if (!missing.isEmpty()) {
+    boolean lacksMemory = resources.memory().isEmpty() && resources.memoryRequest().isEmpty();
+    boolean lacksCpu = resources.cpu().isEmpty() && resources.cpuLimit().isEmpty();
+    if (lacksMemory || lacksCpu) {
       problems.warning(
           ProblemCode.REQUESTS_MISSING,
           place + ".resources",
-          "no " + String.join(" and no ", missing),
+          lacksMemory ? "no memory" + (lacksCpu ? " and no cpu" : "") : "no cpu",
           "The "
               + plural(role)
               + " request no "
-              + String.join(" or ", missing).replace("cpu", "CPU")
+              + (lacksMemory ? "memory" + (lacksCpu ? " or CPU" : "") : "CPU")
               + ", so a busy Kubernetes node "
-              + (missing.contains("memory") ? "evicts them first." : "slows them down first."),
+              + (lacksMemory ? "evicts them first." : "slows them down first."),
           "use resources(r -> r.memory(...).cpu(...))");
     }
   }

@@ -199,7 +199,7 @@ public final class SettingChecks {
         value,
         PrintableText.of(server)
             + " has no such setting"
-            + (ofTopic ? " for topics." : server.startsWith("Kafka") ? " for servers." : "."),
+            + (ofTopic ? " for topics." : place.startsWith("zookeeper") ? "." : " for servers."),
         nearest
                 .map(name -> "use " + name + (unit(name).equals(unit(key)) ? "" : unit(name)))
                 .orElse("remove the setting")
