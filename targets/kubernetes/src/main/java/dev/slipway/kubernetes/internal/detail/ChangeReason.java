@@ -29,6 +29,8 @@ public enum ChangeReason {
   OUTDATED("it was created with another template or configuration"),
   OTHER_VALUES("%s changes"),
   REMOVED_SETTING("%s is removed"),
+  ADDED_METRICS("the metrics %s is added"),
+  REMOVED_METRICS("the metrics %s is removed"),
   RESTART_REQUESTED("requested by 'kubectl rollout restart'"),
   METADATA_LOST("the only %s restarts and has no volume, so all topics are lost"),
   PODS_FORBIDDEN("labels or annotations change, and the account may not patch pods"),

@@ -4,6 +4,8 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.MonitoringPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.apply.ChangedFields;
 import dev.slipway.kubernetes.internal.detail.Cause;
@@ -25,6 +27,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.render.DynamicSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -112,7 +115,11 @@ final class RestartCauses {
                 .orElseGet(() -> ofContainer(pod, wanted));
         causes.put(
             name,
-            causes(pod, wanted, withReported(values, reported.getOrDefault(name, List.of()))));
+            causes(
+                workload.role(),
+                pod,
+                wanted,
+                withReported(values, reported.getOrDefault(name, List.of()))));
       }
     }
     causes.values().removeIf(List::isEmpty);
@@ -221,13 +228,19 @@ final class RestartCauses {
     return List.copyOf(byPath.values());
   }
 
-  private List<Cause> causes(Pod pod, StatefulSet wanted, List<ValueChange> values) {
+  private List<Cause> causes(NodeRole role, Pod pod, StatefulSet wanted, List<ValueChange> values) {
     List<Cause> causes = new ArrayList<>();
     if (!mayPatchPods) {
       causes.add(ChangeReason.PODS_FORBIDDEN.of());
     }
     if (VolumeSpread.keepsPending(pod, observed)) {
       causes.add(ChangeReason.PENDING_FOR_SPREAD.of());
+    }
+    boolean getsMetrics = hasMetrics(wanted.getSpec().getTemplate().getSpec());
+    if (hasMetrics(pod.getSpec()) != getsMetrics) {
+      causes.add(
+          (getsMetrics ? ChangeReason.ADDED_METRICS : ChangeReason.REMOVED_METRICS)
+              .of(role == NodeRole.ZOOKEEPER ? "provider" : "agent"));
     }
     values.stream()
         .filter(value -> !(mayPatchPods && isOfCluster(value)))
@@ -237,6 +250,12 @@ final class RestartCauses {
         .filter(name -> values.stream().noneMatch(value -> value.path().is(name)))
         .forEach(name -> causes.add(ChangeReason.REMOVED_SETTING.of(name)));
     return causes;
+  }
+
+  private static boolean hasMetrics(PodSpec pod) {
+    return pod.getContainers().stream()
+        .flatMap(container -> container.getPorts().stream())
+        .anyMatch(port -> MonitoringPlan.PORT.equals(port.getName()));
   }
 
   /** Checks whether a label or an annotation changes because that of the cluster does. */
