@@ -62,7 +62,7 @@ public record MetadataStores(
           try (ZooKeeperClient client = reader().connect()) {
             SortedMap<String, String> missing = new TreeMap<>(metadata.znodes());
             missing.keySet().removeAll(client.readTrees(ZooKeeperMetadata.ROOTS).keySet());
-            client.create(missing);
+            new ZnodeWriter(client, access).create(missing);
             return missing;
           }
         });
@@ -85,6 +85,7 @@ public record MetadataStores(
                             ZooKeeperMetadata.CONTROLLER,
                             ZooKeeperMetadata.EPOCH,
                             ZooKeeperMetadata.MIGRATION)));
+            ZnodeWriter writer = new ZnodeWriter(client, access);
             if (state.hasKraftController()) {
               int highest =
                   Stream.of(
@@ -94,10 +95,10 @@ public record MetadataStores(
                       .mapToInt(JsonNode::asInt)
                       .max()
                       .orElseThrow();
-              client.set(ZooKeeperMetadata.EPOCH, Integer.toString(highest + 1));
-              client.delete(ZooKeeperMetadata.CONTROLLER);
+              writer.set(ZooKeeperMetadata.EPOCH, Integer.toString(highest + 1));
+              writer.delete(ZooKeeperMetadata.CONTROLLER);
             }
-            client.delete(ZooKeeperMetadata.MIGRATION);
+            writer.delete(ZooKeeperMetadata.MIGRATION);
             return state;
           }
         });
@@ -253,7 +254,7 @@ public record MetadataStores(
       report.add("copied: " + one);
     }
     try (ZooKeeperClient client = reader().connect()) {
-      changes.write(client);
+      changes.write(new ZnodeWriter(client, access));
     }
     throw new IOException(
         "the metadata in ZooKeeper and KRaft still differs" + stores.describe(open));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.slipway.core.probe.ZooKeeperClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -107,12 +106,12 @@ final class ZnodeChanges {
   }
 
   /** Carries out the changes. Missing parents are created without data. */
-  void write(ZooKeeperClient client) throws IOException {
+  void write(ZnodeWriter writer) throws IOException {
     SortedMap<String, String> created = new TreeMap<>();
     for (Map.Entry<String, ObjectNode> znode : written.entrySet()) {
       String path = znode.getKey();
       if (before.has(path)) {
-        client.set(path, znode.getValue().toString());
+        writer.set(path, znode.getValue().toString());
       } else {
         created.put(path, znode.getValue().toString());
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
@@ -121,9 +120,9 @@ final class ZnodeChanges {
       }
     }
     created.keySet().removeIf(before::has);
-    client.create(created);
+    writer.create(created);
     for (String znode : deleted.descendingSet()) {
-      client.delete(znode);
+      writer.delete(znode);
     }
   }
 }

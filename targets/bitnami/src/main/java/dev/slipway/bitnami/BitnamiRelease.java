@@ -24,6 +24,7 @@ import dev.slipway.kubernetes.internal.takeover.ForeignCluster;
 import dev.slipway.kubernetes.internal.takeover.Takeover;
 import dev.slipway.kubernetes.internal.takeover.TakeoverState;
 import dev.slipway.kubernetes.manifest.Patches;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
@@ -232,8 +233,10 @@ public final class BitnamiRelease {
             throw notReplaced(
                 FailureCode.UNSUPPORTED_CHANGE, "The takeover is in the phase " + state.phase());
           }
-          Detachment detachment = Detachment.of(options.client(), state);
-          return Takeover.of(options, state).finish(detachment::run);
+          List<HelmRelease> releases =
+              HelmRelease.of(options.client(), state.foreign().all(StatefulSet.class));
+          return Takeover.of(options, state)
+              .finish(writer -> new Detachment(writer, state, releases).run());
         });
   }
 

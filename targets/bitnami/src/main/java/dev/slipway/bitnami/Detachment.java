@@ -4,6 +4,7 @@ import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.takeover.ObjectEdits;
 import dev.slipway.kubernetes.internal.takeover.TakeoverState;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -11,7 +12,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,22 +27,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param releases the releases that have installed the former StatefulSets
  */
-record Detachment(KubernetesClient client, TakeoverState state, List<HelmRelease> releases) {
-
-  static Detachment of(KubernetesClient client, TakeoverState state) {
-    return new Detachment(
-        client, state, HelmRelease.of(client, state.foreign().all(StatefulSet.class)));
-  }
+record Detachment(KubernetesWriter writer, TakeoverState state, List<HelmRelease> releases) {
 
   /** Returns the changes that remain for the user. */
   List<String> run() {
     List<StatefulSet> sets = state.foreign().all(StatefulSet.class);
     Stream.concat(state.foreign().objects().stream(), state.foreign().others().stream())
-        .flatMap(object -> Stream.ofNullable(client.resource(object).get()))
+        .flatMap(object -> Stream.ofNullable(writer.client().resource(object).get()))
         .forEach(
             live -> {
               if (isObsolete(live, sets)) {
-                client.resource(live).delete();
+                writer.delete(live);
               } else {
                 keep(live);
               }
@@ -56,7 +51,7 @@ record Detachment(KubernetesClient client, TakeoverState state, List<HelmRelease
           charts.add(HelmRelease.chartOf(set));
         }
       }
-      release.detach(client, charts).ifPresent(remaining::add);
+      release.detach(writer, charts).ifPresent(remaining::add);
     }
     GitOps.of(sets).forEach(tool -> remaining.add(tool.removal()));
     return remaining;
@@ -116,7 +111,7 @@ record Detachment(KubernetesClient client, TakeoverState state, List<HelmRelease
     if (live instanceof NetworkPolicy policy) {
       patch.put("spec", Map.of("ingress", withOwnPods(policy)));
     }
-    ObjectEdits.merge(client.resource(live), patch);
+    ObjectEdits.merge(writer, live, patch);
   }
 
   /**

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.takeover.ObjectEdits;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -130,7 +131,7 @@ record HelmRelease(String namespace, String name, List<Secret> revisions) {
    * @param charts the names of the charts whose nodes were taken over from this release
    * @return the change that remains for the user if the release has more than these
    */
-  Optional<String> detach(KubernetesClient client, Set<String> charts) {
+  Optional<String> detach(KubernetesWriter writer, Set<String> charts) {
     JsonNode chart = chart();
     String installed = chart.path("name").asText();
     // A chart of the user may have the name of the one that it wraps.
@@ -140,11 +141,30 @@ record HelmRelease(String namespace, String name, List<Secret> revisions) {
             .toList();
     if (charts.contains(installed)
         && subcharts.stream().noneMatch(dependency -> alias(dependency).equals(installed))) {
+      if (!revisions.stream().allMatch(writer.admission()::isInScope)) {
+        return Optional.of(
+            "Helm's records of the release "
+                + name
+                + " are in namespace "
+                + namespace
+                + ", outside of the cluster. Unless they belong to another copy of the cluster, hide them from Helm: kubectl label secret --namespace "
+                + namespace
+                + " --selector "
+                + OWNER
+                + "="
+                + HELM
+                + ",name="
+                + name
+                + " --overwrite "
+                + OWNER
+                + "="
+                + HIDDEN
+                + ". Until then, helm uninstall and helm rollback would delete or change the cluster");
+      }
       revisions.forEach(
           secret ->
               ObjectEdits.merge(
-                  client.resource(secret),
-                  Map.of("metadata", Map.of("labels", Map.of(OWNER, HIDDEN)))));
+                  writer, secret, Map.of("metadata", Map.of("labels", Map.of(OWNER, HIDDEN)))));
       return Optional.empty();
     }
     String upgrade = "helm upgrade " + name + " --namespace " + namespace;

@@ -48,7 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -178,18 +178,18 @@ public final class KubernetesDeployment implements Deployment {
    */
   @Override
   public Map<String, BigInteger> renewCertificates() {
-    return change(ClusterCall.Kind.RENEWAL, own -> renew());
+    return change(ClusterCall.Kind.RENEWAL, (call, own) -> renew(call));
   }
 
-  private Map<String, BigInteger> renew() {
+  private Map<String, BigInteger> renew(TargetContext call) {
     String purpose = "a renewal of certificates";
-    ProgressTracker tracker = target.begin();
-    try (ClusterLease lease = target.lease(access.plan(), purpose)) {
+    ProgressTracker tracker = call.begin();
+    try (ClusterLease lease = call.lease(access.plan(), purpose)) {
+      lease.keep(List.of(purpose));
       lease.takeInTurn(tracker);
-      lease.requireHeld(List.of(purpose));
-      ClusterPlan deployed = StoredState.read(target).plan();
-      try (KubernetesAccess latest = new KubernetesAccess(target, deployed)) {
-        return SecurityUpdater.of(target, deployed, tracker)
+      ClusterPlan deployed = StoredState.read(call).plan();
+      try (KubernetesAccess latest = new KubernetesAccess(call, deployed)) {
+        return SecurityUpdater.of(call, deployed, tracker)
             .map(security -> security.renew(latest))
             .orElseGet(Deployment.super::renewCertificates);
       }
@@ -415,7 +415,7 @@ public final class KubernetesDeployment implements Deployment {
   private VerificationReport completeReport(VerificationReport probed) {
     VerificationReport report =
         SecurityPlan.of(access.plan())
-            .map(security -> new CredentialVerification(target.client(), security).addTo(probed))
+            .map(security -> new CredentialVerification(target.writer(), security).addTo(probed))
             .orElse(probed);
     lastVerification = Optional.of(report);
     return report;
@@ -455,8 +455,8 @@ public final class KubernetesDeployment implements Deployment {
   public void rebalance() {
     change(
         ClusterCall.Kind.REBALANCE,
-        own -> {
-          Rebalancing.run(target, own);
+        (call, own) -> {
+          Rebalancing.run(call, own);
           return true;
         });
   }
@@ -471,7 +471,7 @@ public final class KubernetesDeployment implements Deployment {
    * @throws NotReadyException if a broker with another replica of such a partition doesn't respond
    */
   public List<String> recoverPartitions() {
-    return change(ClusterCall.Kind.RECOVERY, own -> PartitionRecovery.run(target, own));
+    return change(ClusterCall.Kind.RECOVERY, PartitionRecovery::run);
   }
 
   /**
@@ -545,7 +545,7 @@ public final class KubernetesDeployment implements Deployment {
                 ClusterCall.Kind.REPLACEMENT,
                 withVolumes,
                 () -> {
-                  new Deletion(target, current.refreshIfReadable(), withVolumes).run();
+                  new Deletion(target.newCall(), current.refreshIfReadable(), withVolumes).run();
                   return true;
                 },
                 earlier ->
@@ -626,12 +626,13 @@ public final class KubernetesDeployment implements Deployment {
   }
 
   /** Makes a change through ports of its own, since it may continue after {@link #close()}. */
-  private <T> T change(ClusterCall.Kind kind, Function<KubernetesAccess, T> work) {
+  private <T> T change(ClusterCall.Kind kind, BiFunction<TargetContext, KubernetesAccess, T> work) {
     return ClusterCall.run(
-        target,
+        target.newCall(),
         call -> {
-          try (KubernetesAccess own = new KubernetesAccess(target, current.refresh())) {
-            return call.change(kind, own.plan().brokers(), () -> work.apply(own), Optional::of);
+          try (KubernetesAccess own = new KubernetesAccess(call.target(), current.refresh())) {
+            return call.change(
+                kind, own.plan().brokers(), () -> work.apply(call.target(), own), Optional::of);
           }
         });
   }

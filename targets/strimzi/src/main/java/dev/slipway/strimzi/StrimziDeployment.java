@@ -302,7 +302,7 @@ public final class StrimziDeployment implements Deployment {
                 ClusterCall.Kind.REPLACEMENT,
                 withVolumes,
                 () -> {
-                  new ResourceDeletion(target, plan, withVolumes).run();
+                  new ResourceDeletion(target.newCall(), plan, withVolumes).run();
                   return true;
                 },
                 earlier ->
@@ -363,7 +363,7 @@ public final class StrimziDeployment implements Deployment {
 
   private synchronized ResourceClient resources() {
     if (resources == null) {
-      resources = ResourceClient.of(target.client(), Names.of(plan.spec()));
+      resources = ResourceClient.of(target.writer(), Names.of(plan.spec()));
     }
     return resources;
   }

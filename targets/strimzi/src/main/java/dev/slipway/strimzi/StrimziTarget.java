@@ -132,7 +132,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
                             .filter(
                                 any ->
                                     StoredSpec.read(
-                                            ResourceClient.of(target.client(), Names.of(spec)),
+                                            ResourceClient.of(target.writer(), Names.of(spec)),
                                             target.providers().json())
                                         .equals(Optional.of(spec))))));
   }
@@ -177,7 +177,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
             StrimziResources.manifests(
                 spec,
                 StrimziApi.valueOf(
-                    ResourceClient.of(target.client(), Names.of(spec)).api().name())));
+                    ResourceClient.of(target.writer(), Names.of(spec)).api().name())));
   }
 
   /**
@@ -191,7 +191,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
   }
 
   private static StrimziDeployment connect(TargetContext target, String name, String namespace) {
-    ResourceClient client = ResourceClient.of(target.client(), new Names(name, namespace));
+    ResourceClient client = ResourceClient.of(target.writer(), new Names(name, namespace));
     ClusterSpec spec =
         StoredSpec.read(client, target.providers().json())
             .orElseThrow(
@@ -223,7 +223,7 @@ public final class StrimziTarget implements Target<StrimziDeployment> {
   }
 
   private static StrimziDescription describe(TargetContext target, String name, String namespace) {
-    ResourceClient client = ResourceClient.of(target.client(), new Names(name, namespace));
+    ResourceClient client = ResourceClient.of(target.writer(), new Names(name, namespace));
     Resource kafka =
         client
             .get(Kind.KAFKA, name)

@@ -21,6 +21,7 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.strimzi.internal.deploying.ResourceClient;
 import dev.slipway.strimzi.internal.deploying.StatusReader;
+import dev.slipway.strimzi.internal.deploying.TestWriters;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.testing.TestCluster;
@@ -69,7 +70,8 @@ class OperatorTest {
   private final KubernetesClient client = TestCluster.clientBuilder().build();
   private final StrimziTarget target = StrimziTarget.of(client).progress(System.out::println);
   private final boolean usesZooKeeper =
-      ResourceClient.of(client, new Names(NAME, NAME)).api() == ApiVersion.V1BETA2;
+      ResourceClient.of(TestWriters.in(client, NAME), new Names(NAME, NAME)).api()
+          == ApiVersion.V1BETA2;
   private final String namespace = "strimzi-test-" + Long.toString(System.currentTimeMillis(), 36);
 
   private StrimziDeployment first;

@@ -75,6 +75,11 @@ class ArchitectureTest {
         Map.entry(Rules.ONE_LAYER_WAITS_FOR_KAFKA, "KafkaFuture.get("),
         Map.entry(Rules.TOPICS_HAVE_ONE_READER_AND_WRITER, "Admin.listTopics("),
         Map.entry(Rules.TOPICS_HAVE_ONE_READER_AND_WRITER, "ConfigResource$Type.TOPIC"),
+        Map.entry(WriteRules.KUBERNETES_HAS_ONE_WRITER, ".delete()"),
+        Map.entry(WriteRules.KUBERNETES_HAS_ONE_WRITER, ".evict()"),
+        Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "Factory.open("),
+        Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "Admin.deleteAcls("),
+        Map.entry(WriteRules.ZOOKEEPER_HAS_ONE_WRITER, "ZooKeeperClient.delete("),
         Map.entry(Rules.FAILURES_STATE_THEIR_CODE, "ApplyException.<init>("),
         Map.entry(Rules.ONLY_DEADLINE_WAITS, "Thread.sleep("),
         Map.entry(Rules.ONLY_DEADLINE_WAITS, "System.nanoTime("),
@@ -213,7 +218,8 @@ class ArchitectureTest {
   }
 
   private static List<ArchRule> declared() {
-    return Stream.of(Rules.class.getDeclaredFields())
+    return Stream.of(Rules.class, WriteRules.class)
+        .flatMap(rules -> Stream.of(rules.getDeclaredFields()))
         .filter(field -> field.getType().equals(ArchRule.class))
         .map(ArchitectureTest::value)
         .toList();

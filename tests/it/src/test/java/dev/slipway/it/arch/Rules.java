@@ -160,6 +160,7 @@ final class Rules {
   static List<ArchRule> all() {
     return Stream.of(
             moduleRules(),
+            WriteRules.all(),
             Stream.of(
                 PLANNING_IS_PURE,
                 PLANNING_IS_DETERMINISTIC,
@@ -233,7 +234,7 @@ final class Rules {
   }
 
   /** Matches the classes of these names and their nested classes. */
-  private static DescribedPredicate<JavaClass> within(String... names) {
+  static DescribedPredicate<JavaClass> within(String... names) {
     Set<String> outermost = Set.of(names);
     return describe(
         "are among " + List.of(names),

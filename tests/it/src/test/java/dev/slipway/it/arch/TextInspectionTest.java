@@ -51,13 +51,10 @@ class TextInspectionTest {
           Map.entry("QuorumWait", "reads a response of ZooKeeper"),
           Map.entry("ServerStatus", "reads a response of ZooKeeper"));
 
-  /** The classes of the diff that read the texts of changes. */
-  private static final Set<String> OF_DIFF = Set.of("Approvals", "ChangeLines", "ChangesText");
-
   @Test
   void decidesByDataAndNotByOwnTexts() {
     Map<String, List<String>> found = searches(Codebase.sources().toList());
-    List<String> listed = Stream.concat(EXCEPTIONS.keySet().stream(), OF_DIFF.stream()).toList();
+    Set<String> listed = EXCEPTIONS.keySet();
 
     assertThat(found.keySet())
         .as("classes that search texts; remove the others from the exceptions")

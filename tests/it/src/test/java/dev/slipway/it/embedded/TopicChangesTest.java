@@ -4,14 +4,19 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.Access.Door;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
@@ -84,6 +89,39 @@ class TopicChangesTest {
         .hasMessageContaining(
             "grown: 3 partitions (expected: at least the present 5, since Kafka can't remove"
                 + " partitions)");
+  }
+
+  @Test
+  void submitsEachWriteWithValuesThatItReplaces() throws Exception {
+    admin.ensureTopics(
+        List.of(new TopicPlan("admitted", 1, 2, true, Map.of("retention.ms", "60000"))), LIMIT);
+    List<Delta> submitted = new ArrayList<>();
+    ClusterAdmin refusing =
+        ((KafkaAdmission.Client) admin)
+            .subjectTo(
+                write -> {
+                  submitted.addAll(write.deltas());
+                  if (write.deltas().stream()
+                      .anyMatch(delta -> !delta.path().matches("partitions|replicas"))) {
+                    throw new ApplyException(FailureCode.NOT_APPROVED, "refused");
+                  }
+                });
+    List<TopicPlan> next =
+        List.of(new TopicPlan("admitted", 2, 1, true, Map.of("retention.ms", "1000")));
+
+    assertThat(refusing.validateTopics(List.of(), Map.of("admitted", 2), Map.of())).isEmpty();
+    assertThatThrownBy(() -> refusing.ensureTopics(next, LIMIT)).isInstanceOf(ApplyException.class);
+    assertThatThrownBy(() -> refusing.deleteTopics(List.of("admitted")))
+        .isInstanceOf(ApplyException.class);
+
+    Subject topic = new Subject.Topic("admitted");
+    assertThat(submitted)
+        .containsExactly(
+            Delta.of(topic, Subject.Topic.REPLICAS, 2, 1),
+            Delta.of(topic, Subject.Topic.PARTITIONS, 1, 2),
+            Delta.of(topic, "retention.ms", 60000, 1000),
+            Delta.of(topic, Subject.Topic.WHOLE, "admitted", null));
+    assertThat(retention("admitted")).isEqualTo("60000");
   }
 
   @Test

@@ -2,6 +2,8 @@ package dev.slipway.it.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.kubernetes.internal.session.FieldManagers;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -78,7 +80,9 @@ final class RestoredObjects implements AfterEachCallback {
     // addresses.
     created.add(server.client().resource(object).create());
     // The creator of an object becomes the manager of all its fields.
-    FieldManagers.restore(server.client(), object);
+    WriteAdmission admission = new WriteAdmission("any", object.getMetadata().getNamespace());
+    admission.hold(() -> {});
+    FieldManagers.restore(new KubernetesWriter(server.client(), admission), object);
     JsonNode status =
         server
             .client()

@@ -3,8 +3,8 @@ package dev.slipway.it.simulation;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 /** A diff with the state from which it was made, to compare it with what a deployment has done. */
 record Approval(Simulation simulation, Changes diff, ClusterState before, int restartsBefore) {
-  private static final Set<Step.Kind> STAGES =
-      Set.of(Step.Kind.REPEAT, Step.Kind.MIGRATE, Step.Kind.FINISH);
 
   static Approval of(Simulation simulation, ClusterSpec spec) {
     simulation.settle();
@@ -30,7 +28,7 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
   }
 
   /** Checks that each change since the diff was in it, with its risk. */
-  void check(Caller caller) {
+  void check() {
     ClusterState after = ClusterState.of(simulation);
     // All settings of a new cluster are in new objects.
     boolean isNew = before.settings().isEmpty();
@@ -49,7 +47,6 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
     if (!isNew) {
       checkFields("", before.settings(), after.settings());
       checkRestarts();
-      checkObjects(caller);
     }
     Stream.concat(before.users().stream(), after.users().stream())
         .filter(entry -> before.users().contains(entry) != after.users().contains(entry))
@@ -84,12 +81,26 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
           && !(former.get(field) + now.get(field)).contains(" or ")) {
         requireLine(topic, field, former.get(field));
         if (Long.compareUnsigned(
-                Long.parseLong(now.getOrDefault(field, "0")), Long.parseLong(former.get(field)))
+                Long.parseLong(now.getOrDefault(field, inheritedRetention())),
+                Long.parseLong(former.get(field)))
             < 0) {
           requireRisk(Risk.Kind.DELETES_DATA, topic + " " + field);
         }
       }
     }
+  }
+
+  /** Returns the retention of a topic that has none of its own. */
+  private String inheritedRetention() {
+    Map<String, String> brokers = ClusterState.of(simulation).settings();
+    String hours = brokers.getOrDefault("log.retention.hours", "168");
+    String millis =
+        brokers.getOrDefault(
+            "log.retention.ms",
+            hours.contains(" or ")
+                ? "0"
+                : String.valueOf(Duration.ofHours(Long.parseLong(hours)).toMillis()));
+    return millis.contains(" or ") ? "0" : millis;
   }
 
   private void checkUser(String entry, boolean isAdded) {
@@ -115,15 +126,6 @@ record Approval(Simulation simulation, Changes diff, ClusterState before, int re
             + diff.summary().restarts()
             + " restarts, but these pods have restarted: "
             + restarted);
-  }
-
-  /** Checks the objects of a change with one stage. Later stages are only described as a whole. */
-  private void checkObjects(Caller caller) {
-    if (diff.steps().stream().noneMatch(step -> STAGES.contains(step.kind()))) {
-      caller.writes.stream()
-          .filter(write -> write.matches("(services|statefulsets)/.+"))
-          .forEach(write -> requireStep(write.substring(write.indexOf('/'))));
-    }
   }
 
   private void requireStep(String name) {

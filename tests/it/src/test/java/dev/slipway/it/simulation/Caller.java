@@ -1,6 +1,5 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -55,6 +54,10 @@ final class Caller {
   /** The addresses that it has read from the API server, and the names of its reads from Kafka. */
   final List<String> reads = new CopyOnWriteArrayList<>();
 
+  /** The parts of its writes. */
+  final List<Write> parts = new CopyOnWriteArrayList<>();
+
+  private final ProcessClock clock = new ProcessClock();
   private final Map<String, Runnable> beforeWrites = new ConcurrentHashMap<>();
   private int requests;
   private volatile boolean isKilled;
@@ -107,7 +110,7 @@ final class Caller {
             .build();
     this.options =
         TargetOptions.of(client, Timeout.adaptive(limit))
-            .simulating(new ModelNodes(simulation, this), Clock.system());
+            .simulating(admission -> new ModelNodes(simulation, this, admission), clock);
     this.target = ModelAdmin.create(KubernetesTarget.class, options);
   }
 
@@ -144,16 +147,39 @@ final class Caller {
   }
 
   boolean isHit() {
-    return isHit;
+    return isHit || clock.wasPaused();
   }
 
-  Object toKafka(String name, boolean isWrite, Function<ModelAdmin.Outcome, Object> request) {
+  /**
+   * Pauses the process before its next write, for longer than its Lease lasts, while an action
+   * takes the Lease over.
+   */
+  void pauseBeforeNextWrite(Runnable takeOver) {
+    clock.pauseSoon(
+        () -> {
+          if (simulation.lease().get() == null) {
+            return false;
+          }
+          takeOver.run();
+          return true;
+        });
+  }
+
+  /** Checks whether this thread renews a Lease in the background. */
+  static boolean isRenewal() {
+    return Thread.currentThread().getName().startsWith("slipway-lease");
+  }
+
+  Object toKafka(String name, List<Write> changes, Function<ModelAdmin.Outcome, Object> request) {
     requireAlive();
-    if (!isWrite) {
+    if (changes.isEmpty()) {
+      clock.beforeRequest();
       reads.add(name);
       return simulation.read(() -> request.apply(ModelAdmin.Outcome.RESPONSE));
     }
+    requireLease(changes);
     ModelAdmin.Outcome outcome = next(true);
+    parts.addAll(changes);
     return write("kafka/" + name, () -> request.apply(outcome));
   }
 
@@ -161,6 +187,23 @@ final class Caller {
   Caller before(String write, Runnable action) {
     beforeWrites.put(write, action);
     return this;
+  }
+
+  /** Checks that no pause before a write could go unnoticed, and that none has. */
+  private void requireLease(List<Write> changes) {
+    Write first = changes.get(0);
+    if (first.isOfLease()) {
+      return;
+    }
+    ProcessClock.Reading reading = clock.beforeWrite();
+    if (!first.precedesLease() && !first.isRequestForPortRange()) {
+      simulation.require(
+          reading != ProcessClock.Reading.NONE,
+          "a caller that is paused before this write makes it without its Lease: " + first);
+      simulation.require(
+          reading != ProcessClock.Reading.AFTER_PAUSE,
+          "a caller that has lost its Lease writes " + first);
+    }
   }
 
   private <T> T write(String name, Supplier<T> request) {
@@ -177,6 +220,13 @@ final class Caller {
   /** Counts a request, and lets the fault hit if it is its turn. */
   private synchronized ModelAdmin.Outcome next(boolean isWrite) {
     requireAlive();
+    if (fault.kind() == Fault.Kind.PAUSE) {
+      // The pause follows the write that precedes the one of the fault.
+      if (isWrite && ++requests == Math.max(1, fault.request() - 1)) {
+        pauseBeforeNextWrite(simulation::takeLease);
+      }
+      return ModelAdmin.Outcome.RESPONSE;
+    }
     if ((!isWrite && fault.kind() != Fault.Kind.SECOND_CALLER) || ++requests != fault.request()) {
       return ModelAdmin.Outcome.RESPONSE;
     }
@@ -223,6 +273,9 @@ final class Caller {
     simulation.noteRequest();
     String path = request.uri().getPath();
     if (request.method().equals("GET")) {
+      if (!path.contains("/leases/")) {
+        clock.beforeRequest();
+      }
       reads.add(request.uri().toString());
       // The API server has no kubelet from which it could get a log.
       return path.endsWith("/log")
@@ -230,11 +283,24 @@ final class Caller {
           : http.sendAsync(request, type);
     }
     requireAlive();
-    if (Thread.currentThread().getName().startsWith("slipway-lease")) {
+    if (isRenewal()) {
       return http.sendAsync(request, type);
     }
     boolean isWrite =
         !path.endsWith("reviews") && !String.valueOf(request.uri().getQuery()).contains("dryRun");
+    Matcher object = PATH.matcher(path);
+    boolean isNamespaced = object.matches();
+    Write part =
+        new Write(
+            request.method(),
+            isNamespaced ? object.group(1) : "namespaces",
+            isNamespaced ? object.group(2) : path.replaceFirst(".*/namespaces/?", ""),
+            fieldManager(request));
+    if (isWrite) {
+      requireLease(List.of(part));
+    } else {
+      clock.beforeRequest();
+    }
     ModelAdmin.Outcome outcome = next(isWrite);
     if (!isWrite) {
       return http.sendAsync(request, type);
@@ -242,8 +308,7 @@ final class Caller {
     if (outcome == ModelAdmin.Outcome.LOST_REQUEST) {
       return failure(503);
     }
-    Matcher object = PATH.matcher(path);
-    boolean isNamespaced = object.matches();
+    parts.add(part);
     return write(
         isNamespaced ? object.group(1) + "/" + object.group(2) : "namespaces/",
         () -> {
@@ -254,6 +319,12 @@ final class Caller {
           }
           return outcome == ModelAdmin.Outcome.RESPONSE ? response : failure(504);
         });
+  }
+
+  private static String fieldManager(HttpRequest request) {
+    Matcher manager =
+        Pattern.compile("fieldManager=([^&]*)").matcher(String.valueOf(request.uri().getQuery()));
+    return manager.find() ? manager.group(1) : "";
   }
 
   private CompletableFuture<?> log(String pod) {

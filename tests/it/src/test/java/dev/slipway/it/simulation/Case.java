@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /** A case of the simulation: a change of a cluster in some condition, with a fault. */
@@ -99,7 +98,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
     private ClusterSpec goal;
     private boolean isIrreversible;
     private final StringBuilder diffs = new StringBuilder();
-    private Optional<Consumer<Caller>> otherChange = Optional.empty();
+    private Optional<OtherChange> otherChange = Optional.empty();
     private volatile boolean isOvertaken;
 
     Run(Case one, Simulation simulation, Optional<ClusterState> expected) {
@@ -207,13 +206,17 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
           approval
               .filter(approved -> approved.diff().summary().has(Risk.Kind.IRREVERSIBLE))
               .isPresent();
-      approval.ifPresent(approved -> diffs.append(approved.diff().explain()).append("\n\n"));
+      Changes diff =
+          approval
+              .map(Approval::diff)
+              .orElseGet(() -> otherChange.orElseThrow().diff().apply(new Caller(simulation)));
+      diffs.append(diff.explain()).append("\n\n");
       Future<Optional<RuntimeException>> call =
           caller.begin(
               target ->
                   approval.ifPresentOrElse(
                       approved -> target.deployApproved(goal, approved.text()).close(),
-                      () -> otherChange.orElseThrow().accept(caller)));
+                      () -> otherChange.orElseThrow().run().accept(caller)));
       if (isBlocked) {
         endCondition(caller, call);
       }
@@ -224,7 +227,8 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
             has(failure, FailureCode.NOT_APPROVED), "an outdated approval is accepted: " + failure);
         return false;
       }
-      approval.ifPresent(approved -> approved.check(caller));
+      approval.ifPresent(Approval::check);
+      new Announcements(diff).check(simulation, caller);
       if (failure.isPresent() && !caller.isKilled()) {
         diffs.append(failure.get()).append("\n\n");
         simulation.require(

@@ -66,6 +66,15 @@ final class Cases {
                 1 + (int) (random.nextDouble() * writes(one)))));
   }
 
+  /** Runs the case with a paused caller that a seed stands for. The pairs take turns. */
+  void runPaused(long seed) {
+    Pair pair = Pair.values()[(int) (seed % Pair.values().length)];
+    Case one = new Case(pair, pair.usualLayout(), Condition.HEALTHY, Fault.NONE);
+    run(
+        one.with(
+            new Fault(Fault.Kind.PAUSE, 3 + new SplittableRandom(seed).nextInt(writes(one) - 2))));
+  }
+
   /** Runs the case with a way back that a seed stands for. The pairs take turns. */
   void runBack(long seed) {
     SplittableRandom random = new SplittableRandom(seed);

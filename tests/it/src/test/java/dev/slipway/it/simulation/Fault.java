@@ -16,7 +16,9 @@ record Fault(Kind kind, int request) {
     LOST_REQUEST,
     LOST_RESPONSE,
     /** Another caller deploys another specification before the request. */
-    SECOND_CALLER
+    SECOND_CALLER,
+    /** The caller's process is paused before the request, while another caller takes the Lease. */
+    PAUSE
   }
 
   @Override

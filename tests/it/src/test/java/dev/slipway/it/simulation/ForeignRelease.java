@@ -7,6 +7,7 @@ import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.dsl.VariedSentence;
+import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -125,6 +126,21 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
     metadata.getAnnotations().keySet().removeIf(key -> key.startsWith(OWN_KEYS));
   }
 
+  /** Returns the changes of the takeover, or of its rest. */
+  Changes diff(TargetOptions options) {
+    Optional<TakeoverState> begun =
+        TakeoverState.read(TargetContext.of(options), simulation.namespace, Layout.CLUSTER);
+    if (begun.isEmpty()
+        && DeployedSpec.read(TargetContext.of(options), Layout.CLUSTER, simulation.namespace)
+            .isPresent()) {
+      return new Changes(List.of());
+    }
+    return begun
+        .map(state -> Takeover.of(options, state))
+        .orElseGet(() -> Takeover.of(options, foreign))
+        .diff(spec);
+  }
+
   /** Takes the cluster over and finishes that, or continues an interrupted takeover. */
   void takeOver(TargetOptions options) {
     Supplier<Optional<TakeoverState>> stored =
@@ -141,6 +157,6 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
           .orElseGet(() -> Takeover.of(options, foreign))
           .run(spec);
     }
-    Takeover.of(options, stored.get().orElseThrow()).finish(() -> true);
+    Takeover.of(options, stored.get().orElseThrow()).finish(writer -> true);
   }
 }

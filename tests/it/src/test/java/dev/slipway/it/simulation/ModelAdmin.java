@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.core.internal.change.SettingValues;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -125,8 +126,8 @@ final class ModelAdmin {
 
   /** The way between a client and the model. */
   interface Connection {
-    /** Sends a request, and returns its result. */
-    Object send(String name, boolean writes, Function<Outcome, Object> request);
+    /** Sends a request with these writes, or with none, and returns its result. */
+    Object send(String name, List<Write> writes, Function<Outcome, Object> request);
   }
 
   static Admin of(KafkaModel kafka, Connection connection) {
@@ -141,7 +142,9 @@ final class ModelAdmin {
               ? InvocationHandler.invokeDefault(proxy, method, arguments)
               : connection.send(
                   name,
-                  !name.matches("(describe|list).*") && !validatesOnly(arguments),
+                  name.matches("(describe|list).*") || validatesOnly(arguments)
+                      ? List.of()
+                      : Write.inKafka(name, arguments[0]),
                   outcome -> model.call(name, arguments, outcome));
         };
     return (Admin)
@@ -172,6 +175,7 @@ final class ModelAdmin {
     Object options = arguments[arguments.length - 1];
     return (options instanceof CreateTopicsOptions topics && topics.shouldValidateOnly())
         || (options instanceof CreatePartitionsOptions partitions && partitions.validateOnly())
+        || (options instanceof UpdateFeaturesOptions features && features.validateOnly())
         || (options instanceof AlterConfigsOptions settings && settings.shouldValidateOnly());
   }
 
@@ -442,7 +446,10 @@ final class ModelAdmin {
   private Config config(ConfigResource resource) {
     Map<ConfigEntry.ConfigSource, Map<String, String>> sources = new LinkedHashMap<>();
     if (resource.type() == ConfigResource.Type.TOPIC) {
-      sources.put(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, topic(resource.name()).settings);
+      // Kafka reports the values as it has parsed them.
+      Map<String, String> own = new TreeMap<>(topic(resource.name()).settings);
+      own.replaceAll(SettingValues::canonical);
+      sources.put(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, own);
       sources.put(ConfigEntry.ConfigSource.DEFAULT_CONFIG, kafka.topicDefaults());
     } else {
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG, kafka.dynamic(resource.name()));

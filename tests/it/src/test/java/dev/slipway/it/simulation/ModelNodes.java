@@ -2,6 +2,8 @@ package dev.slipway.it.simulation;
 
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
+import dev.slipway.core.internal.write.KafkaAdmission;
+import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.migration.ZooKeeperMetadata;
 import dev.slipway.core.model.MigrationSpec;
@@ -39,7 +41,8 @@ import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.acl.AclBinding;
 
 /** Responds to the requests of one caller to the nodes, from the models. */
-record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests {
+record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission)
+    implements NodeRequests {
   private KafkaModel kafka() {
     return simulation.kafka;
   }
@@ -276,9 +279,10 @@ record ModelNodes(Simulation simulation, Caller caller) implements NodeRequests 
 
       @Override
       public void returnToZooKeeper() {
+        admission.admit(KafkaWrite.of(KafkaWrite.Kind.ZNODES));
         caller.toKafka(
             "returnToZooKeeper",
-            true,
+            Write.inKafka("returnToZooKeeper", "znodes"),
             outcome -> {
               simulation.require(
                   kafka().processes(ServerProcess::usesKraft).isEmpty(),

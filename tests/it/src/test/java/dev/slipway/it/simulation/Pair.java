@@ -13,12 +13,13 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Changes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The kinds of changes, each with the specifications before and after it. */
@@ -100,11 +101,13 @@ enum Pair {
    * Creates the cluster with which the change begins, and returns the change unless it is a
    * deployment.
    */
-  Optional<Consumer<Caller>> prepare(Simulation simulation, ClusterSpec base) {
+  Optional<OtherChange> prepare(Simulation simulation, ClusterSpec base) {
     KubernetesTarget target = new Caller(simulation).target;
     if (this == TAKEOVER) {
       ForeignRelease release = ForeignRelease.install(simulation, before.apply(base));
-      return Optional.of(caller -> release.takeOver(caller.options));
+      return Optional.of(
+          new OtherChange(
+              caller -> release.diff(caller.options), caller -> release.takeOver(caller.options)));
     }
     if (this == ROLLBACK) {
       target.deploy(base).close();
@@ -116,18 +119,25 @@ enum Pair {
       target.deploy(before.apply(base)).close();
     }
     return this == DELETION
-        ? Optional.of(caller -> delete(caller.target, simulation.namespace))
+        ? Optional.of(
+            new OtherChange(
+                caller ->
+                    attach(caller, simulation)
+                        .map(KubernetesDeployment::deletion)
+                        .orElseGet(() -> new Changes(List.of())),
+                caller -> attach(caller, simulation).ifPresent(KubernetesDeployment::delete)))
         : Optional.empty();
   }
 
-  private static void delete(KubernetesTarget target, String namespace) {
+  private static Optional<KubernetesDeployment> attach(Caller caller, Simulation simulation) {
     try {
-      target.attach(Layout.CLUSTER, namespace).delete();
+      return Optional.of(caller.target.attach(Layout.CLUSTER, simulation.namespace));
     } catch (ApplyException e) {
       // The state ConfigMap is deleted last.
       if (e.code() != FailureCode.NOT_FOUND) {
         throw e;
       }
+      return Optional.empty();
     }
   }
 

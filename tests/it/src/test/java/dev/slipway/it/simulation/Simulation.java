@@ -164,6 +164,14 @@ final class Simulation implements AutoCloseable {
     }
   }
 
+  /** Makes another process the holder of the Lease. */
+  void takeLease() {
+    lease()
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"spec\":{\"holderIdentity\":\"another caller\"}}");
+  }
+
   /** Adds the invariants of a change between two specifications, in either direction. */
   void expect(ClusterSpec before, ClusterSpec after) {
     install(false, before, after);

@@ -58,6 +58,8 @@ class SimulationTest {
   private static final int SEEDS_OF_ALL_LAYOUTS = 200;
   private static final long PAIRS = Stream.of(Pair.values()).filter(Pair::hasFormerSpec).count();
 
+  private static final List<Pair> PAUSED = List.of(Pair.values());
+
   @RegisterExtension
   static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
 
@@ -147,6 +149,22 @@ class SimulationTest {
   @Repeat
   Stream<DynamicTest> takesBackChangesInOtherConditions() {
     return waysBack(LongStream.range(PAIRS, 3 * PAIRS));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> writesNothingAfterPause() {
+    return pauses(
+        Stream.of(Pair.DYNAMIC_SETTINGS, Pair.USERS, Pair.DELETION).mapToLong(PAUSED::indexOf));
+  }
+
+  @TestFactory
+  @Repeat
+  Stream<DynamicTest> writesNothingAfterPauseInEachKindOfChange() {
+    return pauses(LongStream.range(PAUSED.size(), 2L * PAUSED.size()));
+  }
+
+  private static Stream<DynamicTest> pauses(LongStream seeds) {
+    return seeds.mapToObj(seed -> dynamicTest("pause " + seed, () -> CASES.runPaused(seed)));
   }
 
   private static Stream<DynamicTest> waysBack(LongStream seeds) {

@@ -16,6 +16,8 @@ import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.CredentialStore;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -166,9 +168,9 @@ class UserSecretsSimulationTest {
       assertSettings(kafka, "till", "scram");
 
       CredentialStore store =
-          new CredentialStore(client, SecurityPlan.of(kafka.plan()).orElseThrow());
+          new CredentialStore(reader(client), SecurityPlan.of(kafka.plan()).orElseThrow());
       CredentialSources sources =
-          new CredentialSources(client, SecurityPlan.of(kafka.plan()).orElseThrow(), store);
+          new CredentialSources(reader(client), SecurityPlan.of(kafka.plan()).orElseThrow(), store);
       assertThat(
               sources
                   .complete(store.read(), Instant.now().plus(Duration.ofDays(240)))
@@ -290,5 +292,10 @@ class UserSecretsSimulationTest {
 
   private Resource<Secret> secret(String user) {
     return client.secrets().inNamespace(namespace).withName("shop-user-" + user);
+  }
+
+  /** Returns a writer that can only read. */
+  private KubernetesWriter reader(KubernetesClient client) {
+    return new KubernetesWriter(client, new WriteAdmission(Layout.CLUSTER, simulation.namespace));
   }
 }

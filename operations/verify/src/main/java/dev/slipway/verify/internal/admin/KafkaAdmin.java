@@ -5,6 +5,7 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
@@ -43,7 +44,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Administers a cluster with the Kafka admin client. */
-public final class KafkaAdmin implements ClusterAdmin {
+public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client {
   /** The time limit for a response to requests that are repeated. */
   private static final Timeout REQUEST_TIMEOUT = Timeout.exact(Duration.ofSeconds(10));
 
@@ -53,6 +54,11 @@ public final class KafkaAdmin implements ClusterAdmin {
   public KafkaAdmin(KafkaRequests kafka) {
     this.kafka = kafka;
     replicas = new KafkaReplicaAdmin(kafka);
+  }
+
+  @Override
+  public ClusterAdmin subjectTo(KafkaAdmission admission) {
+    return new KafkaAdmin(kafka.subjectTo(admission));
   }
 
   private KafkaRequests within(Duration timeout) {

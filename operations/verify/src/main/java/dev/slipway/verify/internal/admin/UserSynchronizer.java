@@ -14,6 +14,7 @@ import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.probe.SecurityRequests;
 import dev.slipway.core.probe.UserUpdate;
+import dev.slipway.verify.internal.request.AclPlans;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import java.io.IOException;
@@ -270,17 +271,6 @@ final class UserSynchronizer {
   }
 
   private static Set<AclPlan> plans(Set<AclBinding> acls) {
-    return acls.stream()
-        .map(
-            acl ->
-                new AclPlan(
-                    acl.entry().principal().replaceFirst("^" + USER, ""),
-                    acl.pattern().resourceType().name(),
-                    acl.pattern().name(),
-                    acl.pattern().patternType() == PatternType.PREFIXED,
-                    acl.entry().operation().name(),
-                    acl.entry().permissionType() == AclPermissionType.DENY,
-                    acl.entry().host()))
-        .collect(Collectors.toSet());
+    return acls.stream().map(AclPlans::of).collect(Collectors.toSet());
   }
 }

@@ -2,6 +2,7 @@ package dev.slipway.verify.internal.request;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.RequestRefusedException;
 import java.time.Duration;
@@ -71,6 +72,11 @@ public final class KafkaRequests implements AutoCloseable {
   /** Returns the same client, whose timeouts name the last error of its forwarded ports. */
   public KafkaRequests withForwardingError(Supplier<Optional<String>> error) {
     return new KafkaRequests(admin, limit, error);
+  }
+
+  /** Returns the same client, which submits each changing request before it sends it. */
+  public KafkaRequests subjectTo(KafkaAdmission admission) {
+    return new KafkaRequests(AdmittedAdmin.of(admin, admission), limit, forwardingError);
   }
 
   public Admin admin() {

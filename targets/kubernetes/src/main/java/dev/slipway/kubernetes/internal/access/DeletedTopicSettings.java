@@ -5,6 +5,7 @@ import dev.slipway.core.plan.ListenerPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,7 +67,16 @@ public record DeletedTopicSettings(KubernetesAccess access) {
       Map<String, Set<String>> settings = search.in(access.nodes().topicSettings());
       if (!settings.isEmpty()) {
         try (ClusterAdmin admin = access.admin()) {
-          admin.resetTopicSettings(settings, RESPONSE);
+          // The controllers know none of these settings, so no topic gets another value.
+          access
+              .admission()
+              .whileUndoing(
+                  Acceptance.changing(
+                      delta ->
+                          settings
+                              .getOrDefault(delta.subject().name(), Set.of())
+                              .contains(delta.path())),
+                  () -> admin.resetTopicSettings(settings, RESPONSE));
         }
       }
     } catch (IOException | KubernetesClientException e) {

@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.plan.Advertised;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -37,6 +38,7 @@ import dev.slipway.kubernetes.internal.session.NodeRequests;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.stream.Dialer;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.kubernetes.spi.RenderContext;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -54,7 +56,7 @@ import java.util.Optional;
  * ports are opened when they are first needed, or by {@link #openNamedPorts}.
  */
 public final class KubernetesAccess
-    implements Access, SecuredAccess, BrokerSecurity.Source, AutoCloseable {
+    implements Access, SecuredAccess, BrokerSecurity.Source, KafkaAdmission.Source, AutoCloseable {
 
   private final TargetContext target;
   private volatile ClusterPlan plan;
@@ -84,7 +86,11 @@ public final class KubernetesAccess
 
   /** Returns the requests to the nodes. */
   public NodeRequests nodes() {
-    return target.options().nodes().orElseGet(() -> new NetworkRequests(target, this));
+    return target
+        .options()
+        .nodes()
+        .map(model -> model.apply(admission()))
+        .orElseGet(() -> new NetworkRequests(target, this));
   }
 
   @Override
@@ -98,7 +104,12 @@ public final class KubernetesAccess
   }
 
   private ClusterAdmin openAdmin() {
-    return nodes().admin(plan.interBrokerListener());
+    return admission().admin(nodes().admin(plan.interBrokerListener()));
+  }
+
+  @Override
+  public WriteAdmission admission() {
+    return target.admission();
   }
 
   /**
@@ -154,7 +165,7 @@ public final class KubernetesAccess
     if (security.isEmpty()) {
       return Credentials.NONE;
     }
-    Credentials stored = new CredentialStore(target.client(), security.get()).read(user);
+    Credentials stored = new CredentialStore(target.writer(), security.get()).read(user);
     return security.get().users().stream()
         .filter(planned -> planned.name().equals(user))
         .findFirst()

@@ -189,7 +189,7 @@ public final class PlaintextProber {
   private String runProbePod(List<Target> targets, Duration limit) {
     Pod wanted =
         StrangerPod.render(new RenderContext(plan, target.version()), target.providers(), targets);
-    Pod made = client.resource(wanted).create();
+    Pod made = target.writer().createProbe(wanted);
     PodResource pod = client.pods().inNamespace(namespace).withName(made.getMetadata().getName());
     try {
       pod.waitUntilCondition(
@@ -222,7 +222,7 @@ public final class PlaintextProber {
   private void remove(Pod probePod) {
     boolean interrupted = Thread.interrupted();
     try {
-      client.resource(probePod).withGracePeriod(0).delete();
+      target.writer().deleteProbe(probePod);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

@@ -21,6 +21,7 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TransientErrors;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Service;
@@ -62,6 +63,7 @@ public final class Applier {
    */
   private static final String ANY_NAMESPACE = "default";
 
+  private final KubernetesWriter writer;
   private final KubernetesClient client;
   private final RequestExecutor requests;
   private final ProgressTracker tracker;
@@ -70,8 +72,9 @@ public final class Applier {
       new ObjectMapper().configure(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, true);
 
   public Applier(
-      KubernetesClient client, RequestExecutor requests, ProgressTracker tracker, boolean force) {
-    this.client = client;
+      KubernetesWriter writer, RequestExecutor requests, ProgressTracker tracker, boolean force) {
+    this.writer = writer;
+    this.client = writer.client();
     this.requests = requests;
     this.tracker = tracker;
     this.force = force;
@@ -411,8 +414,7 @@ public final class Applier {
   }
 
   private HasMetadata applyServerSide(HasMetadata object, boolean rehearsal) {
-    var fields = client.resource(object).dryRun(rehearsal).fieldManager(Ownership.FIELD_MANAGER);
-    return (force ? fields.forceConflicts() : fields).serverSideApply();
+    return (rehearsal ? writer.dryRun() : writer).apply(object, force);
   }
 
   /**

@@ -5,12 +5,9 @@ import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.session.Permission;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,13 +98,8 @@ public record ClaimAnnotations(Map<PersistentVolumeClaim, Map<String, @Nullable 
   }
 
   /** Patches the claims. */
-  public void run(KubernetesClient client) {
+  public void run(KubernetesWriter writer) {
     patches.forEach(
-        (claim, patch) ->
-            client
-                .resource(claim)
-                .patch(
-                    PatchContext.of(PatchType.JSON_MERGE),
-                    Serialization.asJson(Map.of("metadata", Map.of("annotations", patch)))));
+        (claim, patch) -> writer.merge(claim, Map.of("metadata", Map.of("annotations", patch))));
   }
 }

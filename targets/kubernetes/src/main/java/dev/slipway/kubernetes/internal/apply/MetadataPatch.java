@@ -8,16 +8,13 @@ import dev.slipway.kubernetes.internal.detail.FieldPath;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Permission;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,26 +137,14 @@ record MetadataPatch(
    * Sends the patch, and returns whether the API server has accepted it. An object that was deleted
    * or replaced since it was read is skipped.
    */
-  boolean send(KubernetesClient client, boolean isDryRun) {
+  boolean send(KubernetesWriter writer) {
     String uid = object.getMetadata().getUid();
     try {
-      client
-          .resource(object)
-          .patch(
-              new PatchContext.Builder()
-                  .withPatchType(PatchType.JSON_MERGE)
-                  .withFieldManager(DeploymentAnnotations.FIELD_MANAGER)
-                  .withDryRun(isDryRun ? List.of("All") : List.of())
-                  .build(),
-              client
-                  .getKubernetesSerialization()
-                  .asJson(
-                      Map.of(
-                          "metadata",
-                          Map.of("uid", uid, LABELS, labels, ANNOTATIONS, annotations))));
+      writer.mergeUnrendered(
+          object, Map.of("metadata", Map.of("uid", uid, LABELS, labels, ANNOTATIONS, annotations)));
       return true;
     } catch (KubernetesClientException e) {
-      HasMetadata now = client.resource(object).get();
+      HasMetadata now = writer.client().resource(object).get();
       if (now == null || !uid.equals(now.getMetadata().getUid()) || ApiServerError.isOfDryRun(e)) {
         return false;
       }

@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -96,19 +97,13 @@ public final class MetadataPatches {
   }
 
   /** Throws if the API server would refuse a patch. Nothing is changed. */
-  public void dryRun(KubernetesClient client, RequestExecutor requests) {
-    send(client, requests, true);
+  public void dryRun(KubernetesWriter writer, RequestExecutor requests) {
+    run(writer.dryRun(), requests);
   }
 
   /** Patches the pods and claims. */
-  public void run(KubernetesClient client, RequestExecutor requests) {
-    send(client, requests, false);
-  }
-
-  private void send(KubernetesClient client, RequestExecutor requests, boolean isDryRun) {
+  public void run(KubernetesWriter writer, RequestExecutor requests) {
     requests.atOnce(
-        patches.stream()
-            .<Supplier<Boolean>>map(patch -> () -> patch.send(client, isDryRun))
-            .toList());
+        patches.stream().<Supplier<Boolean>>map(patch -> () -> patch.send(writer)).toList());
   }
 }

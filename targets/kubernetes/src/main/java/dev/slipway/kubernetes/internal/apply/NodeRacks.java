@@ -47,7 +47,7 @@ public final class NodeRacks {
     this.label = label;
     this.file =
         new UnrenderedFile(
-            target.client(), plan.workload(NodeRole.BROKER).orElseThrow(), RackLookup.FILE);
+            target.writer(), plan.workload(NodeRole.BROKER).orElseThrow(), RackLookup.FILE);
   }
 
   /** Returns the racks of a cluster; empty if its brokers have none. */

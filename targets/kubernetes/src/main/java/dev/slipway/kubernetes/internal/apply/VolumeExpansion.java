@@ -15,6 +15,7 @@ import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -27,8 +28,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -220,11 +219,11 @@ public record VolumeExpansion(
    *
    * @throws ApplyException if some can't, with all of them in the message, or if the dry run fails
    */
-  public void dryRun(String cluster, KubernetesClient client) {
+  public void dryRun(String cluster, KubernetesWriter writer) {
     List<String> refused = new ArrayList<>();
     for (PersistentVolumeClaim claim : claims) {
       try {
-        enlarge(claim, client, List.of("All"));
+        enlarge(claim, writer.dryRun());
       } catch (KubernetesClientException e) {
         if (ApiServerError.isOfDryRun(e)) {
           continue;
@@ -243,31 +242,21 @@ public record VolumeExpansion(
   }
 
   /** Patches the size alone, so that it does not conflict with other changes of the claim. */
-  private static void enlarge(
-      PersistentVolumeClaim claim, KubernetesClient client, List<String> dryRun) {
+  private static void enlarge(PersistentVolumeClaim claim, KubernetesWriter writer) {
     Map<String, ?> size = Map.of(STORAGE, String.valueOf(requested(claim)));
-    client
-        .resource(claim)
-        .patch(
-            new PatchContext.Builder()
-                .withPatchType(PatchType.JSON_MERGE)
-                .withDryRun(dryRun)
-                .build(),
-            client
-                .getKubernetesSerialization()
-                .asJson(Map.of("spec", Map.of("resources", Map.of("requests", size)))));
+    writer.merge(claim, Map.of("spec", Map.of("resources", Map.of("requests", size))));
   }
 
   /** Enlarges the claims, and creates the StatefulSets again with larger claim templates. */
-  public void run(KubernetesClient client, Applier applier, ProgressTracker tracker) {
-    claims.forEach(claim -> enlarge(claim, client, List.of()));
+  public void run(KubernetesWriter writer, Applier applier, ProgressTracker tracker) {
+    claims.forEach(claim -> enlarge(claim, writer));
     for (GrowingSet set : sets) {
-      Resource<StatefulSet> there = client.resource(set.there());
-      there.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+      Resource<StatefulSet> there = writer.client().resource(set.there());
+      writer.delete(set.there(), DeletionPropagation.ORPHAN);
       there.waitUntilCondition(
           Objects::isNull, Math.max(1, tracker.left().toMillis()), TimeUnit.MILLISECONDS);
       applier.apply(List.of(set.anew()));
-      FieldManagers.restore(client, set.there());
+      FieldManagers.restore(writer, set.there());
     }
     tracker.report(
         "volumes",

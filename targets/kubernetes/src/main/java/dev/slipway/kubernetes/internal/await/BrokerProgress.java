@@ -13,8 +13,8 @@ import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.CallThreads;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class BrokerProgress {
   private static final Duration STALL = Duration.ofMinutes(1);
   private static final int LINES = 200;
 
-  private final KubernetesClient client;
+  private final KubernetesWriter writer;
   private final KubernetesAccess access;
   private final PodWatch watch;
   private final ProgressTracker tracker;
@@ -50,13 +50,13 @@ public final class BrokerProgress {
    *     check comes later
    */
   public BrokerProgress(
-      KubernetesClient client,
+      KubernetesWriter writer,
       KubernetesAccess access,
       PodWatch watch,
       ProgressTracker tracker,
       boolean isNew) {
     this.pause = Deadline.exact(isNew ? tracker.limit().dividedBy(4) : INTERVAL);
-    this.client = client;
+    this.writer = writer;
     this.access = access;
     this.watch = watch;
     this.tracker = tracker;
@@ -151,7 +151,7 @@ public final class BrokerProgress {
       tracker.beginAnew();
     } else if (admin.whyNotRestart(broker.id()).isEmpty() && restarted.add(broker.name())) {
       tracker.report("restart", broker.name() + " restarts, since its replicas don't catch up");
-      client.resource(pod).delete();
+      writer.delete(pod);
       tracker.beginAnew();
     }
   }
@@ -168,7 +168,7 @@ public final class BrokerProgress {
   private Optional<String> recovery(String broker) {
     return LogRecovery.in(
         PodLog.tail(
-            client,
+            writer.client(),
             PodNames.namespace(access.plan(), NodeRole.BROKER),
             broker,
             NodeRole.BROKER,

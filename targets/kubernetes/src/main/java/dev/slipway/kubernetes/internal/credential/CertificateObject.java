@@ -10,13 +10,12 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
-import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -39,7 +38,7 @@ import java.util.stream.Stream;
  *     resource</a>
  */
 record CertificateObject(
-    KubernetesClient client,
+    KubernetesWriter writer,
     String namespace,
     String name,
     ListenerSecuritySpec listener,
@@ -52,7 +51,7 @@ record CertificateObject(
   /** Throws if cert-manager isn't installed, or the account may not apply its objects. */
   void requirePossible() {
     String place = "security.listeners[" + listener.name() + "]: ";
-    if (client.getApiResources(API_VERSION) == null) {
+    if (writer.client().getApiResources(API_VERSION) == null) {
       throw new ApplyException(
           FailureCode.NOT_FOUND,
           place
@@ -64,7 +63,7 @@ record CertificateObject(
     List<Permission> missing =
         Stream.of("get", "create", "patch")
             .map(verb -> new Permission(verb, GROUP, "certificates", namespace))
-            .filter(permission -> !permission.isGrantedTo(client))
+            .filter(permission -> !permission.isGrantedTo(writer.client()))
             .toList();
     if (!missing.isEmpty()) {
       throw new ApplyException(
@@ -80,7 +79,7 @@ record CertificateObject(
   void issue(Set<String> hosts, ProgressTracker tracker) {
     GenericKubernetesResource wanted = render(hosts);
     try {
-      client.resource(wanted).fieldManager(Ownership.FIELD_MANAGER).serverSideApply();
+      writer.apply(wanted, false);
     } catch (KubernetesClientException e) {
       throw ApiServerError.of("apply", wanted, e);
     }
@@ -103,7 +102,8 @@ record CertificateObject(
 
   Optional<String> whyNotIssued(Set<String> hosts) {
     GenericKubernetesResource existing =
-        client
+        writer
+            .client()
             .genericKubernetesResources(API_VERSION, KIND)
             .inNamespace(namespace)
             .withName(name)
@@ -111,7 +111,7 @@ record CertificateObject(
     if (existing == null) {
       return Optional.of("the Certificate does not exist");
     }
-    JsonNode tree = JsonTrees.of(existing, client.getKubernetesSerialization());
+    JsonNode tree = JsonTrees.of(existing, writer.client().getKubernetesSerialization());
     Set<String> requested = new TreeSet<>();
     Stream.of("/spec/dnsNames", "/spec/ipAddresses")
         .forEach(list -> tree.at(list).forEach(host -> requested.add(host.asText())));
@@ -137,7 +137,7 @@ record CertificateObject(
 
   private GenericKubernetesResource render(Set<String> hosts) {
     ObjectMeta secret =
-        client.secrets().inNamespace(namespace).withName(name).require().getMetadata();
+        writer.client().secrets().inNamespace(namespace).withName(name).require().getMetadata();
     Map<String, Object> spec =
         new TreeMap<>(
             hosts.stream()

@@ -20,6 +20,7 @@ import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,20 +35,22 @@ import java.util.function.BiConsumer;
  * cert-manager and from the API server.
  */
 public final class CredentialSources {
+  private final KubernetesWriter writer;
   private final KubernetesClient client;
   private final SecurityPlan plan;
   private final CertificateHosts hosts;
   private final String namespace;
   private final CredentialStore store;
 
-  public CredentialSources(KubernetesClient client, SecurityPlan plan) {
-    this(client, plan, new CredentialStore(client, plan));
+  public CredentialSources(KubernetesWriter writer, SecurityPlan plan) {
+    this(writer, plan, new CredentialStore(writer, plan));
   }
 
   /** Creates sources that share what a store has read. */
-  public CredentialSources(KubernetesClient client, SecurityPlan plan, CredentialStore store) {
+  public CredentialSources(KubernetesWriter writer, SecurityPlan plan, CredentialStore store) {
     this.store = store;
-    this.client = client;
+    this.writer = writer;
+    this.client = writer.client();
     this.plan = plan;
     this.hosts = new CertificateHosts(client, plan);
     this.namespace = PodNames.namespace(plan.cluster(), NodeRole.BROKER);
@@ -155,7 +158,7 @@ public final class CredentialSources {
         .map(
             name ->
                 new CertificateObject(
-                    client,
+                    writer,
                     namespace,
                     name,
                     plan.spec().listener(listener.name()),

@@ -19,18 +19,15 @@ import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -85,6 +82,7 @@ public final class CredentialStore {
     }
   }
 
+  private final KubernetesWriter writer;
   private final KubernetesClient client;
   private final SecurityPlan plan;
   private final CredentialSecrets names;
@@ -94,8 +92,8 @@ public final class CredentialStore {
   private @Nullable Map<String, Stored> listed;
   private @Nullable Map<String, UserPlan> users;
 
-  public CredentialStore(KubernetesClient client, SecurityPlan plan) {
-    this(client, plan, credentials -> Map.of());
+  public CredentialStore(KubernetesWriter writer, SecurityPlan plan) {
+    this(writer, plan, credentials -> Map.of());
   }
 
   /**
@@ -104,11 +102,11 @@ public final class CredentialStore {
    * @param metrics returns the files with which brokers report the validity of certificates
    */
   public CredentialStore(
-      KubernetesClient client,
+      KubernetesWriter writer,
       SecurityPlan plan,
       Function<Credentials, Map<String, String>> metrics) {
     this(
-        client,
+        writer,
         plan,
         metrics,
         () ->
@@ -116,7 +114,8 @@ public final class CredentialStore {
                 .flatMap(
                     namespace ->
                         PagedList.of(
-                            client
+                            writer
+                                .client()
                                 .secrets()
                                 .inNamespace(namespace)
                                 .withLabels(Ownership.selector(plan.cluster().name())))
@@ -124,20 +123,21 @@ public final class CredentialStore {
   }
 
   private CredentialStore(
-      KubernetesClient client,
+      KubernetesWriter writer,
       SecurityPlan plan,
       Function<Credentials, Map<String, String>> metrics,
       Supplier<Stream<Secret>> secrets) {
     this.secrets = secrets;
     this.metrics = metrics;
-    this.client = client;
+    this.writer = writer;
+    this.client = writer.client();
     this.plan = plan;
     this.names = new CredentialSecrets(plan);
   }
 
   /** Returns a store for a comparison, which uses the Secrets that are listed already. */
   public CredentialStore in(ExistingObjects observed) {
-    return new CredentialStore(client, plan, metrics, () -> observed.all(Secret.class));
+    return new CredentialStore(writer, plan, metrics, () -> observed.all(Secret.class));
   }
 
   /** Reads all credentials. Those of missing Secrets are left out. */
@@ -257,9 +257,8 @@ public final class CredentialStore {
         continue;
       }
       try {
-        merge(
-            client.resource(pod),
-            Map.of("metadata", Map.of("annotations", Map.of(VERSION, version))));
+        writer.mergeUnrendered(
+            pod, Map.of("metadata", Map.of("annotations", Map.of(VERSION, version))));
       } catch (KubernetesClientException e) {
         if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
           FactsReader.requireForbidden(e);
@@ -281,15 +280,6 @@ public final class CredentialStore {
     return update(contents(wanted, Purpose.WRITE_WITHOUT_PASSWORDS));
   }
 
-  private static <T> T merge(Resource<T> object, Map<String, ?> patch) {
-    return object.patch(
-        new PatchContext.Builder()
-            .withPatchType(PatchType.JSON_MERGE)
-            .withFieldManager(DeploymentAnnotations.FIELD_MANAGER)
-            .build(),
-        Serialization.asJson(patch));
-  }
-
   private List<ChangeItem> update(Map<String, Map<String, String>> contents) {
     List<ChangeItem> changes = new ArrayList<>();
     contents.forEach(
@@ -297,9 +287,9 @@ public final class CredentialStore {
           Set<String> keys = differing(data(name), content);
           if (!keys.isEmpty()) {
             Stored before = list().get(name);
-            Resource<Secret> secret =
-                before == null ? secret(name) : client.resource(before.secret());
-            list().put(name, new Stored(merge(secret, patch(name, keys, content))));
+            Secret secret = before == null ? secret(name).require() : before.secret();
+            list()
+                .put(name, new Stored(writer.mergeUnrendered(secret, patch(name, keys, content))));
             changes.add(change(name, keys));
           }
         });

@@ -10,7 +10,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.observe.ServiceAccountTokens;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Set;
 
 /** Checks that the stored certificates and signing keys of a cluster aren't out of date. */
-public record CredentialVerification(KubernetesClient client, SecurityPlan plan) {
+public record CredentialVerification(KubernetesWriter writer, SecurityPlan plan) {
   /** Returns the report with the results of these checks. */
   public VerificationReport addTo(VerificationReport report) {
     List<ProbeResult> results = new ArrayList<>(report.results());
     List<String> notes = new ArrayList<>(report.notes());
     List<CertificateExpiry> certificates = List.of();
     try {
-      Credentials stored = new CredentialStore(client, plan).read();
+      Credentials stored = new CredentialStore(writer, plan).read();
       certificates = CertificateExpiry.of(plan, stored);
       if (plan.storesSigningKeys()) {
         results.add(signingKeys(stored));
@@ -44,7 +44,7 @@ public record CredentialVerification(KubernetesClient client, SecurityPlan plan)
 
   private ProbeResult signingKeys(Credentials stored) {
     Stopwatch time = Stopwatch.start();
-    Set<JsonNode> current = keys(new ServiceAccountTokens(client).keys());
+    Set<JsonNode> current = keys(new ServiceAccountTokens(writer.client()).keys());
     Set<JsonNode> ofBrokers = keys(stored.find(SecurityPlan.TOKEN_KEYS).orElse("{}"));
     return current.equals(ofBrokers)
         ? ProbeResult.passed(

@@ -38,6 +38,9 @@ public enum ChangeReason {
   DATA_LOST("it is the only one and has no volume, so its data is lost", true),
 
   // Brokers
+  DYNAMIC_SETTINGS(
+      "their dynamic settings are deleted, so that a later cluster with this metadata uses its own"),
+
   DRAINED("fewer brokers are specified; its partitions move to the others first"),
   ADDRESS_AWAITED("it will advertise %s once that is known"),
   ADVERTISES("it will advertise %s"),

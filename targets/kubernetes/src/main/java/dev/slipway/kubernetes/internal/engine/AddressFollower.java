@@ -60,7 +60,7 @@ public final class AddressFollower implements AutoCloseable {
         new ProgressTracker(
             target.cluster(), Deadline.exact(ATTEMPT_TIMEOUT), target.options().progress());
     try (RequestExecutor requests = new RequestExecutor()) {
-      new AddressUpdate(target, access, requests, tracker).follow();
+      new AddressUpdate(target.newCall(), access, requests, tracker).follow();
       return true;
     } catch (RuntimeException e) {
       tracker.report(

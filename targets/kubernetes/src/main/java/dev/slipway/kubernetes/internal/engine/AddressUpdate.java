@@ -38,6 +38,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -61,7 +62,7 @@ final class AddressUpdate {
     this.access = access;
     this.requests = requests;
     this.tracker = tracker;
-    this.applier = new Applier(target.client(), requests, tracker, target.options().force());
+    this.applier = new Applier(target.writer(), requests, tracker, target.options().force());
     this.advertising = new ListenerUpdater(target, requests, tracker);
   }
 
@@ -92,22 +93,27 @@ final class AddressUpdate {
     ChangeSet changes = DeploymentSteps.changes(difference);
     if (wanted.plan().awaitsAddresses()) {
       tracker.report("follow", ChangeReason.ADDRESS_MISSING.of().toString());
-    } else if (changes.isEmpty()) {
-      // The files may already contain addresses that brokers don't use yet, after an attempt that
-      // failed.
-      runWithAccess(wanted.plan(), advertising::update);
-    } else if (!areOnlyListeners(changes, difference)) {
+    } else if (changes.isEmpty() && areAdvertised(wanted.plan())) {
+      return;
+    } else if (!changes.isEmpty() && !areOnlyListeners(changes, difference)) {
       tracker.report("follow", whyNot(wanted.plan()).toString());
     } else {
       try (ClusterLease lease = target.lease(wanted.plan(), ClusterDeployer.purpose(wanted))) {
+        lease.keep(changes.steps().stream().map(ChangeStep::title).toList());
         if (!lease.awaitOthers(tracker) && lease.take(tracker)) {
-          lease.requireHeld(changes.steps().stream().map(ChangeStep::title).toList());
           write(difference);
           return;
         }
       }
       follow();
     }
+  }
+
+  /** Checks that brokers use the addresses in their files. They don't after a failed attempt. */
+  private boolean areAdvertised(ClusterPlan plan) {
+    AtomicBoolean result = new AtomicBoolean();
+    runWithAccess(plan, reached -> result.set(advertising.areAsPlanned(reached)));
+    return result.get();
   }
 
   private void write(Difference difference) {
@@ -174,14 +180,12 @@ final class AddressUpdate {
   }
 
   /**
-   * Runs an update with access to all brokers. Another process may have deployed a different number
-   * of brokers, for which the existing access forwards no ports.
+   * Runs an update with an access of this call. The access of the deployment gets the plan, unless
+   * it forwards the ports of another number of brokers.
    */
   private void runWithAccess(ClusterPlan now, Consumer<KubernetesAccess> work) {
     if (now.brokers().size() == access.plan().brokers().size()) {
       access.updatePlan(now);
-      runOnAllBrokers(access, work);
-      return;
     }
     try (KubernetesAccess anew = new KubernetesAccess(target, now)) {
       runOnAllBrokers(anew, work);

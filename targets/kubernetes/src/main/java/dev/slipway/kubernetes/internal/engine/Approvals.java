@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** The checks that changes pass before the first one is made. */
 final class Approvals {
   /** The risks that an update takes only if its caller accepts them. */
-  private static final Set<Risk.Kind> REFUSED =
+  static final Set<Risk.Kind> REFUSED =
       Set.of(Risk.Kind.DELETES_DATA, Risk.Kind.IRREVERSIBLE, Risk.Kind.UNDOES_PATCH);
 
   private Approvals() {}

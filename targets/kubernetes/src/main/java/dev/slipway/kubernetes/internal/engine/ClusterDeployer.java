@@ -6,6 +6,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
@@ -35,6 +36,7 @@ import dev.slipway.kubernetes.internal.step.TopicValidation;
 import dev.slipway.kubernetes.manifest.Manifests;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -68,12 +70,15 @@ public final class ClusterDeployer {
   private int lostTurns;
 
   private ClusterDeployer(
-      DeployContext context, Optional<Consumer<ChangeSet>> approval, Optional<ClusterLease> lease) {
+      DeployContext context,
+      Optional<Consumer<ChangeSet>> approval,
+      Set<Risk.Kind> acceptedRisks,
+      Optional<ClusterLease> lease) {
     this.context = context;
     this.preconditions = new Preconditions(context);
     this.lease = lease;
     this.isUpdate = lease.isPresent();
-    this.approval = new PendingApproval(context, preconditions, approval);
+    this.approval = new PendingApproval(context, preconditions, approval, acceptedRisks);
     this.marker = new DeploymentMarker(context, isUpdate);
   }
 
@@ -91,6 +96,7 @@ public final class ClusterDeployer {
               DeployContext.of(spec, target, requests),
               approval.map(
                   approved -> changes -> Approvals.requireSame(spec.name(), approved, changes)),
+              Set.of(),
               Optional.empty());
       try {
         return deployer.run();
@@ -108,9 +114,15 @@ public final class ClusterDeployer {
   }
 
   /** Deploys the specification of an update that holds the Lease, if the changes pass a check. */
-  static void update(DeployContext context, ClusterLease held, Consumer<ChangeSet> check) {
-    held.requireHeld(List.of());
-    new ClusterDeployer(context, Optional.of(check), Optional.of(held)).run().close();
+  static void update(
+      DeployContext context,
+      ClusterLease held,
+      Consumer<ChangeSet> check,
+      Set<Risk.Kind> acceptedRisks) {
+    held.recordSteps(List.of());
+    new ClusterDeployer(context, Optional.of(check), acceptedRisks, Optional.of(held))
+        .run()
+        .close();
   }
 
   private KubernetesAccess run() {
@@ -155,7 +167,7 @@ public final class ClusterDeployer {
       while (true) {
         boolean complete = reconcile(stage, state, access);
         if (complete && stage.isLast() && !awaitOtherAddresses(access.plan())) {
-          context.target().annotationCache().during(() -> marker.remove(access.plan()));
+          removeMarker(access.plan());
           UnresolvedNames.report(access.plan(), context.requests(), context.tracker());
           return access;
         }
@@ -169,6 +181,13 @@ public final class ClusterDeployer {
     } catch (RuntimeException e) {
       access.close();
       throw e;
+    }
+  }
+
+  /** Removes the marker of an unfinished deployment, unless another caller holds the Lease. */
+  private void removeMarker(ClusterPlan plan) {
+    if (marker.isSet() && lease.orElseThrow().take(context.tracker())) {
+      context.target().annotationCache().during(() -> marker.remove(plan));
     }
   }
 
@@ -225,7 +244,7 @@ public final class ClusterDeployer {
       approval.restore();
       return false;
     }
-    approval.consumeUnderLease(stage);
+    approval.consumeUnderLease(stage, rollout.difference());
     context.target().annotationCache().during(() -> runSteps(stage, rollout));
     finishStage(rollout.difference());
     return true;
@@ -235,10 +254,7 @@ public final class ClusterDeployer {
   private ClusterLease ensureLease(DesiredState stage, RenderedPlan goal) {
     ClusterLease own = lease.orElseGet(() -> context.target().lease(stage.plan(), purpose(goal)));
     lease = Optional.of(own);
-    if (isUpdate) {
-      // Under another Lease, the specification could lack the changes of others.
-      own.requireRecent(own.remainingSteps());
-    }
+
     return own;
   }
 

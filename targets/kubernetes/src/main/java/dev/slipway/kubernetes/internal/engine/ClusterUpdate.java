@@ -23,6 +23,7 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.DeployContext;
+import dev.slipway.kubernetes.internal.write.Effect;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -139,9 +140,8 @@ public final class ClusterUpdate {
         stored.spec().quorum() instanceof KraftSpec
             || stored.spec().quorum() instanceof CombinedKraft;
     return usesKraft && !continuesUpdate && next.kafka().version().equals(current.kafka().version())
-        ? TargetContext.of(
-            target.options().with(target.options().transition().holdingBeforeFinalizing()),
-            target.cluster())
+        ? target.with(
+            target.options().with(target.options().transition().holdingBeforeFinalizing()))
         : target;
   }
 
@@ -168,8 +168,10 @@ public final class ClusterUpdate {
       requireNoMigration(next);
       try (RequestExecutor requests = new RequestExecutor()) {
         DeployContext context = DeployContext.of(next, target, requests);
-        if (!current.equals(stored.spec()) || !EntityUpdate.tryRun(context, stored, lease, check)) {
-          ClusterDeployer.update(DeployContext.of(next, contextFor(next), requests), lease, check);
+        if (!current.equals(stored.spec())
+            || !EntityUpdate.tryRun(context, stored, lease, check, accepted)) {
+          ClusterDeployer.update(
+              DeployContext.of(next, contextFor(next), requests), lease, check, accepted);
         }
       }
     }
@@ -190,7 +192,14 @@ public final class ClusterUpdate {
     if (!next.equals(current)) {
       deploy(next, Set.of());
     }
-    lease.requireHeld(List.of("delete topics"));
+    lease.recordSteps(List.of("delete topics"));
+    target
+        .admission()
+        .accept(
+            effect ->
+                effect instanceof Effect.Value value
+                    && value.deletesTopic()
+                    && topics.contains(value.delta().subject().name()));
     try (KubernetesAccess access = new KubernetesAccess(target, StoredState.read(target).plan());
         ClusterAdmin admin = access.admin()) {
       admin.deleteTopics(topics);

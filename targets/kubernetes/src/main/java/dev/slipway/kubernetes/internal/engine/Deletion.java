@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -9,10 +10,12 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.PlaintextProber;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.engine.DeletionPlan.Removal;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
@@ -33,6 +36,8 @@ import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.ListenerUpdater;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -70,6 +75,7 @@ public final class Deletion {
 
   private final TargetContext target;
   private final KubernetesClient client;
+  private final KubernetesWriter writer;
   private final ProgressTracker tracker;
   private final ClusterPlan plan;
   private final boolean volumes;
@@ -77,6 +83,7 @@ public final class Deletion {
   public Deletion(TargetContext target, ClusterPlan plan, boolean volumes) {
     this.target = target;
     this.client = target.client();
+    this.writer = target.writer();
     this.tracker = target.begin();
     this.plan = plan;
     this.volumes = volumes;
@@ -135,12 +142,17 @@ public final class Deletion {
   private void take(ClusterLease lease) {
     try {
       lease.takeInTurn(tracker);
+      // An interrupted deletion may have deleted the namespace, and with it the Lease.
+      target
+          .admission()
+          .waiveLeaseIf(() -> isBeingDeleted(PodNames.namespace(plan, NodeRole.BROKER)));
     } catch (ApplyException e) {
       if (!(e.getCause() instanceof KubernetesClientException refusal
           && (refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND
               || ApiServerError.isTerminating(refusal)))) {
         throw e;
       }
+      target.admission().waiveLeaseIf(() -> true);
     }
   }
 
@@ -169,6 +181,7 @@ public final class Deletion {
           .delete(requests, lease);
     }
     ChangeSet changes = running.changes();
+    accept(running);
     ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
     if ((!volumes || plan.quorum() instanceof QuorumPlan.Existing) && running.hasQuorum()) {
       advertising.unthrottle(plan);
@@ -193,6 +206,7 @@ public final class Deletion {
     }
     // Pods that were being created meanwhile may have got volumes.
     DeletionPlan left = observe(requests);
+    accept(left);
     List<ChangeStep> removals = left.removals().stream().map(Removal::step).toList();
     List<HasMetadata> owners = new ArrayList<>();
     for (Removal removal : left.removals()) {
@@ -256,18 +270,22 @@ public final class Deletion {
   }
 
   /**
-   * Checks before a step that the Lease is still held. A lost Lease is accepted if its namespace is
-   * being deleted, as after a deletion that was interrupted late.
+   * Accepts the removal of dynamic settings, and of the claims and namespaces that a plan lists.
    */
+  private void accept(DeletionPlan listed) {
+    Set<ResourceRef> removed = listed.changes().objects().getOrDefault(Action.REMOVE, Set.of());
+    target
+        .admission()
+        .accept(
+            Acceptance.deleting(
+                    object ->
+                        !Acceptance.holdsData(object) || removed.contains(ResourceRef.of(object)))
+                .or(Acceptance.changing(delta -> delta.subject() instanceof Subject.Settings)));
+  }
+
   private void begin(ChangeStep step, List<ChangeStep> steps, ClusterLease lease) {
     List<ChangeStep> left = steps.subList(steps.indexOf(step), steps.size());
-    try {
-      lease.requireHeld(left.stream().map(ChangeStep::title).toList());
-    } catch (ApplyException lost) {
-      if (!isBeingDeleted(PodNames.namespace(plan, NodeRole.BROKER))) {
-        throw lost;
-      }
-    }
+    lease.recordSteps(left.stream().map(ChangeStep::title).toList());
     tracker.beginStep(step.kind());
     tracker.report("delete", step.title());
   }
@@ -285,7 +303,11 @@ public final class Deletion {
     List<Supplier<Object>> deletions = new ArrayList<>();
     for (Pod pod : pods) {
       long seconds = Math.min(maxGraceSeconds, pod.getSpec().getTerminationGracePeriodSeconds());
-      deletions.add(() -> client.resource(pod).withGracePeriod(seconds).delete());
+      deletions.add(
+          () -> {
+            writer.delete(pod, seconds);
+            return pod;
+          });
     }
     requests.atOnce(deletions);
   }
@@ -296,9 +318,9 @@ public final class Deletion {
         client.apps().statefulSets().inNamespace(namespace).withName(workload.name());
     Predicate<@Nullable StatefulSet> isOwn =
         there -> there != null && Ownership.isOf(plan.name(), there);
-    if (isOwn.test(set.get())) {
-      set.withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
-    }
+    Optional.ofNullable(set.get())
+        .filter(isOwn)
+        .ifPresent(there -> writer.delete(there, DeletionPropagation.FOREGROUND));
     List<String> own = PodNames.nodes(plan, workload.role());
     try (PodWatch watch = PodWatch.ofPods(client, plan.name(), List.of(namespace))) {
       Set<String> requested = new HashSet<>();
@@ -333,12 +355,7 @@ public final class Deletion {
   }
 
   private void deleteMonitoring(List<HasMetadata> monitoring) {
-    monitoring.forEach(
-        workload ->
-            client
-                .resource(workload)
-                .withPropagationPolicy(DeletionPropagation.BACKGROUND)
-                .delete());
+    monitoring.forEach(workload -> writer.delete(workload, DeletionPropagation.BACKGROUND));
     try (PodWatch watch = PodWatch.ofPods(client, plan.name(), PodNames.namespaces(plan))) {
       if (!watch.await(
           tracker.left(),
@@ -375,7 +392,7 @@ public final class Deletion {
     pods.stream()
         .filter(pod -> pod.getMetadata().getOwnerReferences().isEmpty())
         .filter(pod -> requested.add(pod.getMetadata().getUid()))
-        .forEach(orphan -> client.resource(orphan).delete());
+        .forEach(writer::delete);
   }
 
   /**
@@ -383,9 +400,9 @@ public final class Deletion {
    */
   private void remove(HasMetadata object) {
     if (object instanceof Pod) {
-      client.resource(object).withGracePeriod(0).delete();
+      writer.delete(object, 0);
     } else {
-      client.resource(object).delete();
+      writer.delete(object);
     }
   }
 }

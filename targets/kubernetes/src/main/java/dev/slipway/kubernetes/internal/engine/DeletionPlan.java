@@ -70,6 +70,7 @@ record DeletionPlan(
   ChangeSet changes() {
     List<ChangeStep> steps =
         Stream.of(
+                removeDynamicConfig().stream(),
                 stopMonitoring().stream(),
                 plan.inOrderOfEnding().stream().flatMap(workload -> stop(workload).stream()),
                 removals().stream().map(Removal::step))
@@ -99,6 +100,19 @@ record DeletionPlan(
 
   private List<String> foreign(Namespace namespace) {
     return foreign.getOrDefault(namespace.getMetadata().getName(), List.of());
+  }
+
+  private Optional<ChangeStep> removeDynamicConfig() {
+    return Optional.of(
+            new ChangeStep(
+                Kind.SETTINGS,
+                "brokers",
+                List.of(
+                    ChangeItem.of(
+                        Action.PATCH,
+                        ChangeSubject.Part.BROKERS,
+                        ChangeReason.DYNAMIC_SETTINGS.of()))))
+        .filter(step -> removesDynamicConfig());
   }
 
   /** Returns the step that stops the monitoring workloads; empty if there are none. */

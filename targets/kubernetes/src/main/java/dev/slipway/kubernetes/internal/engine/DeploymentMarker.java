@@ -59,6 +59,10 @@ final class DeploymentMarker {
     return hasPendingUpdate;
   }
 
+  boolean isSet() {
+    return !removable.isEmpty();
+  }
+
   boolean hasBegun() {
     return hasBegun;
   }
@@ -69,7 +73,7 @@ final class DeploymentMarker {
     DeploymentAnnotations annotations = new DeploymentAnnotations(context.target(), stage.plan());
     annotations.write(
         AnnotationKey.UNFINISHED, Set.of((isUpdate ? OF_UPDATE : "") + UUID.randomUUID()));
-    new UnfinishedMarker(context.client(), stage.plan()).set();
+    new UnfinishedMarker(context.writer(), stage.plan()).set();
     LastStage.record(stage, annotations);
   }
 
@@ -81,13 +85,13 @@ final class DeploymentMarker {
   }
 
   /**
-   * Removes the marker, unless the next holder of the Lease has replaced it already. The annotation
-   * is written first and removed last, so that no file remains without it.
+   * Removes the marker, unless another holder of the Lease has replaced it. The annotation is
+   * written first and removed last, so that no file remains without it.
    */
   void remove(ClusterPlan plan) {
     DeploymentAnnotations annotations = new DeploymentAnnotations(context.target(), plan);
-    if (!removable.isEmpty() && annotations.read(AnnotationKey.UNFINISHED).equals(removable)) {
-      new UnfinishedMarker(context.client(), plan).clear();
+    if (annotations.read(AnnotationKey.UNFINISHED).equals(removable)) {
+      new UnfinishedMarker(context.writer(), plan).clear();
       annotations.write(AnnotationKey.LAST_STAGE, Set.of());
       annotations.write(AnnotationKey.FAILURE, Set.of());
       annotations.write(AnnotationKey.UNFINISHED, Set.of());

@@ -92,8 +92,7 @@ final class EntityObjects {
   /** Deletes the Secrets of those users that are no longer specified. */
   void deleteSecrets(Set<String> users) {
     if (wanted(users).size() < users.size()) {
-      obsolete(users, existing(users))
-          .forEach(secret -> context.client().resource(secret).delete());
+      obsolete(users, existing(users)).forEach(context.writer()::delete);
     }
   }
 

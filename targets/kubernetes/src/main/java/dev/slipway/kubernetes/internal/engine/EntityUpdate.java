@@ -11,6 +11,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
@@ -44,7 +45,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -93,19 +93,25 @@ final class EntityUpdate {
    * deployment.
    */
   static boolean tryRun(
-      DeployContext context, StoredState stored, ClusterLease lease, Consumer<ChangeSet> check) {
+      DeployContext context,
+      StoredState stored,
+      ClusterLease lease,
+      Consumer<ChangeSet> check,
+      Set<Risk.Kind> accepted) {
     Optional<Entities> changed = Entities.between(stored.spec(), context.planner().spec());
     int count = changed.map(own -> own.words().size()).orElse(0);
     if (changed.isEmpty()
         || stored.spec().migration().isPresent()
         || (count == 0 && DeploymentMarker.hasUnfinishedUpdate(stored.object()))
-        || count + AnnotationKey.PENDING.of(stored.object()).size() > MAX_NAMES) {
+        || count + Entities.of(AnnotationKey.PENDING.of(stored.object())).words().size()
+            > MAX_NAMES) {
       return false;
     }
     // The client connects while the change is planned.
     try (KubernetesAccess access = new KubernetesAccess(context.target(), stored.plan());
         ClusterAdmin admin = access.admin()) {
-      return new EntityUpdate(context, stored, lease, access, admin).run(changed.get(), check);
+      return new EntityUpdate(context, stored, lease, access, admin)
+          .run(changed.get(), check, accepted);
     }
   }
 
@@ -113,7 +119,7 @@ final class EntityUpdate {
     return !AnnotationKey.UNFINISHED.of(stored.object()).isEmpty();
   }
 
-  private boolean run(Entities own, Consumer<ChangeSet> check) {
+  private boolean run(Entities own, Consumer<ChangeSet> check, Set<Risk.Kind> accepted) {
     ForeignWorkloads.requireNoTakeover(context.client(), stored.spec(), Optional.empty());
     DesiredState stage = context.planner().next();
     ClusterPlan plan = stage.plan();
@@ -139,18 +145,28 @@ final class EntityUpdate {
     access.updatePlan(plan);
     TopicValidation.requireNone(
         plan.name(), TopicValidation.validate(own.topicsIn(plan), topics, admin));
+    PendingUpdate former = PendingUpdate.of(AnnotationKey.PENDING.of(stored.object())).without(own);
     List<Delta> users =
-        own.users().isEmpty() ? List.of() : security().checkUsers(own.users(), access, admin);
+        own.users().isEmpty() && former.entities().users().isEmpty()
+            ? List.of()
+            : security().checkUsers(own.users(), access, admin);
     EntityObjects objects = new EntityObjects(context, stage.rendered(), stored.object());
-    check.accept(describe(own, objects.check(own.users()), compared, users));
+    ChangeSet changes = describe(own, objects.check(own.users()), compared, users);
+    check.accept(changes);
 
-    Set<String> pending = own.words();
-    pending.addAll(AnnotationKey.PENDING.of(stored.object()));
+    // The risks that a caller accepts for its own changes aren't accepted for those of others.
+    context
+        .target()
+        .admission()
+        .accept(
+            new ApprovedChanges(changes, accepted, ApprovedChanges.Context.of(plan))
+                .or(former.acceptance(own.words().isEmpty() ? accepted : Set.of())));
+    Set<String> pending = PendingUpdate.of(own, topics).words();
+    pending.addAll(former.words());
     ConfigMap state =
         RetryLoop.of(
             context.tracker(),
             () -> {
-              lease.requireRecent(ClusterLease.UPDATE_STEPS);
               TopicSettings.recordRemovedSettings(own.extract(stored.spec()), plan, annotations);
               return objects.store(pending);
             });
@@ -160,7 +176,7 @@ final class EntityUpdate {
         .with(
             Optional.of(state),
             () -> {
-              complete(own, objects);
+              complete(own, former, objects);
               return true;
             });
   }
@@ -261,20 +277,22 @@ final class EntityUpdate {
   /**
    * Applies the own changes, then those of interrupted updates, whose failure isn't this caller's.
    */
-  private void complete(Entities own, EntityObjects objects) {
-    Set<String> former = new TreeSet<>(AnnotationKey.PENDING.of(stored.object()));
-    former.removeAll(own.words());
-    apply(own, objects, context.tracker().left());
+  private void complete(Entities own, PendingUpdate interrupted, EntityObjects objects) {
+    Set<String> former = interrupted.words();
+    apply(own, false, objects, context.tracker().left());
     if (!former.isEmpty()) {
       context
           .tracker()
           .report(
               "update",
-              "completing an interrupted update of " + NameList.of(former).replace(':', ' '));
+              "completing an interrupted update of "
+                  + NameList.of(interrupted.entities().words()).replace(':', ' '));
     }
     try {
+
       apply(
-          Entities.of(former),
+          interrupted.entities(),
+          true,
           objects,
           former.isEmpty() ? Duration.ZERO : FORMER_TOPICS.atPresentLoad());
       former.clear();
@@ -287,7 +305,6 @@ final class EntityUpdate {
     RetryLoop.of(
         context.tracker(),
         () -> {
-          lease.requireRecent(ClusterLease.UPDATE_STEPS);
           if (former.isEmpty() && !hasUnfinishedDeployment(stored)) {
             annotations.write(AnnotationKey.FAILURE, Set.of());
           }
@@ -296,13 +313,14 @@ final class EntityUpdate {
         });
   }
 
-  private void apply(Entities entities, EntityObjects objects, Duration limit) {
+  private void apply(
+      Entities entities, boolean isInterrupted, EntityObjects objects, Duration limit) {
     try {
       // Topics come first, since their users could create them with the defaults of the brokers.
       RetryLoop.of(
           context.tracker(),
           () -> {
-            applyTopics(entities, limit);
+            applyTopics(entities, isInterrupted, limit);
             applyUsers(entities, objects);
             return true;
           });
@@ -314,14 +332,18 @@ final class EntityUpdate {
     }
   }
 
-  private void applyTopics(Entities entities, Duration limit) {
+  private void applyTopics(Entities entities, boolean isInterrupted, Duration limit) {
     List<TopicPlan> topics = entities.topicsIn(access.plan());
     if (topics.isEmpty()) {
       return;
     }
-    begin(Step.Kind.SETTINGS);
+    context.tracker().beginStep(Step.Kind.SETTINGS);
+    if (isInterrupted) {
+      // A change is admitted by the values that it replaces, which this call hasn't read yet.
+      admin.topicDifferences(topics);
+    }
     if (!hasUnfinishedDeployment(stored)) {
-      TopicSettings.deleteLeftOut(access.plan(), admin, annotations);
+      TopicSettings.deleteLeftOut(access.plan(), topics, admin, annotations);
     }
     admin.ensureTopics(topics, limit);
     topics.forEach(
@@ -332,18 +354,13 @@ final class EntityUpdate {
     if (entities.users().isEmpty()) {
       return;
     }
-    begin(Step.Kind.SECURITY);
+    context.tracker().beginStep(Step.Kind.SECURITY);
     objects.applySecrets(entities.users());
     security().updateUsers(entities.users(), access, admin);
     objects.deleteSecrets(entities.users());
     entities
         .users()
         .forEach(user -> context.tracker().report("security", "user " + user + " is up to date"));
-  }
-
-  private void begin(Step.Kind step) {
-    lease.requireRecent(ClusterLease.UPDATE_STEPS);
-    context.tracker().beginStep(step);
   }
 
   private SecurityUpdater security() {

@@ -33,11 +33,12 @@ public final class Maintenance {
     ProgressTracker tracker = target.begin();
     try (ClusterLease lease = target.lease(deployed.get(), ClusterLease.MAINTENANCE);
         RequestExecutor requests = new RequestExecutor()) {
+      lease.keep(List.of(ClusterLease.MAINTENANCE));
       lease.takeInTurn(tracker);
       tracker.beginAnew();
-      lease.requireHeld(List.of(ClusterLease.MAINTENANCE));
       // Another deployment may have changed the plan during the wait.
       ClusterPlan plan = deployed.get();
+      target.admission().include(plan);
       try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
         List<ChangeItem> credentials = new ArrayList<>();
         Consumer<ClusterPlan> renew =

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -15,6 +16,7 @@ import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +43,9 @@ public final class PartitionRecovery {
     try (ClusterLease lease = target.lease(plan, PURPOSE);
         PodWatch watch = PodWatch.ofPods(target.client(), plan.name(), PodNames.namespaces(plan));
         ClusterAdmin admin = access.admin()) {
+      lease.keep(List.of(PURPOSE));
       lease.takeInTurn(tracker);
+      target.admission().accept(Acceptance.of(KafkaWrite.Kind.UNCLEAN_ELECTION));
       Set<Integer> withData = new TreeSet<>(plan.brokerIds());
       new NodeDiagnosis(target.client(), plan, access, watch)
           .emptyBrokers()
@@ -56,7 +60,7 @@ public final class PartitionRecovery {
               withData,
               access,
               unread::add);
-      lease.requireHeld(List.of(PURPOSE));
+
       admin.replicas().electUnclean(leaders);
       List<String> names = leaders.keySet().stream().map(PartitionReplicas::name).sorted().toList();
       tracker.report(

@@ -1,24 +1,37 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.review.Review;
+import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.Preconditions;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The check that the changes of a deployment must pass, until the first change is made. */
 final class PendingApproval {
   private final DeployContext context;
   private final Preconditions preconditions;
+  private final Set<Risk.Kind> acceptedRisks;
+  private final boolean isRequired;
   private Optional<Consumer<ChangeSet>> check;
   private Optional<Consumer<ChangeSet>> beforeNamespaces = Optional.empty();
 
   PendingApproval(
-      DeployContext context, Preconditions preconditions, Optional<Consumer<ChangeSet>> check) {
+      DeployContext context,
+      Preconditions preconditions,
+      Optional<Consumer<ChangeSet>> check,
+      Set<Risk.Kind> acceptedRisks) {
+    this.acceptedRisks = acceptedRisks;
+    this.isRequired = check.isPresent();
     this.context = context;
     this.preconditions = preconditions;
     this.check = check;
@@ -27,7 +40,16 @@ final class PendingApproval {
   /** Throws unless the changes are approved. The approval stays pending. */
   void require(DesiredState stage, Difference difference) {
     check.ifPresent(
-        pending -> pending.accept(Review.of(context, preconditions, stage, difference)));
+        pending -> {
+          ChangeSet changes = Review.of(context, preconditions, stage, difference);
+          pending.accept(changes);
+          context
+              .target()
+              .admission()
+              .accept(
+                  new ApprovedChanges(
+                      changes, acceptedRisks, ApprovedChanges.Context.of(difference)));
+        });
   }
 
   /** Throws unless the changes are approved. Later stages need no approval. */
@@ -50,9 +72,24 @@ final class PendingApproval {
   }
 
   /** Consumes a pending approval with a new comparison, which no other caller can outdate. */
-  void consumeUnderLease(DesiredState stage) {
+  void consumeUnderLease(DesiredState stage, Difference difference) {
     if (check.isPresent()) {
       consume(stage, context.reader().read(stage.rendered()));
+    } else if (!isRequired) {
+      context.target().admission().accept(ofSpecification(difference));
     }
+  }
+
+  /** Returns what a deployment without an approval accepts in one stage. */
+  private static Acceptance ofSpecification(Difference difference) {
+    ClusterSpec spec = difference.rendered().plan().spec();
+    return Acceptance.ofSpecification()
+        .or(
+            Acceptance.deleting(
+                object ->
+                    difference.leftovers().contains(object)
+                        || (MigrationSpec.phaseOf(spec)
+                                .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))
+                            && ClusterClaims.isOfControllers(spec, object))));
   }
 }

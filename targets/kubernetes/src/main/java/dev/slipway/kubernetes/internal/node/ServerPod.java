@@ -5,8 +5,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.target.ClusterNode;
-import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
-import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodLog;
 import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -103,21 +101,12 @@ public final class ServerPod implements ClusterNode {
    */
   @Override
   public void start() {
-    Failures.run(target.cluster(), this::startPod);
-  }
-
-  private void startPod() {
-    try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
-      DeletedTopicSettings settings = new DeletedTopicSettings(access);
-      settings.beforeStart(role);
-      stopped.start(name);
-      settings.afterStart(role, id);
-    }
+    Failures.run(target.cluster(), () -> stopped.start(name, id, plan));
   }
 
   @Override
   public void stop() {
-    Failures.run(target.cluster(), () -> stop(null));
+    Failures.run(target.cluster(), () -> stopped.stop(name, null, plan));
   }
 
   /**
@@ -126,15 +115,7 @@ public final class ServerPod implements ClusterNode {
    */
   @Override
   public void kill() {
-    Failures.run(target.cluster(), () -> stop(0L));
-  }
-
-  private void stop(@Nullable Long gracePeriod) {
-    // Without this node, the cluster may be unable to record a change.
-    try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
-      new DeletedTopicSettings(access).beforeStart(role);
-    }
-    stopped.stop(name, gracePeriod);
+    Failures.run(target.cluster(), () -> stopped.stop(name, 0L, plan));
   }
 
   /**

@@ -8,6 +8,8 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
+import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
+import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
@@ -16,6 +18,8 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -36,7 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +58,7 @@ final class StoppedPods {
 
   private final TargetContext target;
   private final ClusterPlan plan;
-  private final ExemptNodes exempt;
+  private final WorkloadPlan workload;
   private final KubernetesClient client;
   private final String namespace;
   private final String name;
@@ -75,7 +79,7 @@ final class StoppedPods {
     this.target = target;
     this.plan = plan;
     this.client = target.client();
-    this.exempt = new ExemptNodes(client, workload);
+    this.workload = workload;
     this.namespace = workload.identity().namespace();
     this.name = workload.name();
     this.losesData =
@@ -89,24 +93,37 @@ final class StoppedPods {
    * Stops a pod and waits until it is gone.
    *
    * @param grace the grace period in seconds; null for the one in the pod's specification
+   * @param current the plan that was deployed last
    * @throws ApplyException if another process is changing the cluster
    * @throws NotReadyException if the pod does not stop in time
    */
-  synchronized void stop(String pod, @Nullable Long grace) {
+  synchronized void stop(String pod, @Nullable Long grace, ClusterPlan current) {
     runUnderLease(
         "stop " + pod,
-        tracker -> {
+        (call, tracker) -> {
           if (away.containsKey(pod)) {
             return;
           }
-          orphanPods(tracker);
+          // Without this node, the cluster may be unable to record a change.
+          try (KubernetesAccess access = new KubernetesAccess(call, current)) {
+            new DeletedTopicSettings(access).beforeStart(workload.role());
+          }
+          call.admission()
+              .accept(
+                  Acceptance.deleting(
+                      object -> object instanceof Pod || object instanceof StatefulSet));
+          orphanPods(call.writer(), tracker);
           Pod there = pod(pod).get();
           if (there == null) {
             throw failure(pod, "can't be stopped", null);
           }
           requireOwn(there);
           away.put(pod, there);
-          (grace == null ? pod(pod) : pod(pod).withGracePeriod(grace)).delete();
+          if (grace == null) {
+            call.writer().delete(there);
+          } else {
+            call.writer().delete(there, grace);
+          }
           await(pod, Objects::isNull, "does not stop", tracker);
         });
   }
@@ -120,25 +137,35 @@ final class StoppedPods {
    *     specification since the pod was stopped
    * @throws NotReadyException if the pod does not start in time
    */
-  synchronized void start(String pod) {
+  synchronized void start(String pod, int id, ClusterPlan current) {
     runUnderLease(
         "start " + pod,
-        tracker -> {
-          boolean needed = losesData && away.containsKey(pod) && all - away.size() < minRunning;
-          if (needed) {
-            // The other servers are too few to serve without this one.
-            exempt.write(Set.of(pod));
-          }
-          recreate(pod);
-          if (all - away.size() >= minRunning) {
-            await(pod, there -> there != null && PodHealth.isReady(there), "is not ready", tracker);
-          } else {
-            await(pod, there -> there != null && runs(there), "does not run", tracker);
-          }
-          if (needed) {
-            exempt.write(Set.of());
+        (call, tracker) -> {
+          try (KubernetesAccess access = new KubernetesAccess(call, current)) {
+            DeletedTopicSettings settings = new DeletedTopicSettings(access);
+            settings.beforeStart(workload.role());
+            start(pod, call.writer(), tracker);
+            settings.afterStart(workload.role(), id);
           }
         });
+  }
+
+  private void start(String pod, KubernetesWriter writer, ProgressTracker tracker) {
+    ExemptNodes exempt = new ExemptNodes(writer, workload);
+    boolean needed = losesData && away.containsKey(pod) && all - away.size() < minRunning;
+    if (needed) {
+      // The other servers are too few to serve without this one.
+      exempt.write(Set.of(pod));
+    }
+    recreate(pod, writer);
+    if (all - away.size() >= minRunning) {
+      await(pod, there -> there != null && PodHealth.isReady(there), "is not ready", tracker);
+    } else {
+      await(pod, there -> there != null && runs(there), "does not run", tracker);
+    }
+    if (needed) {
+      exempt.write(Set.of());
+    }
   }
 
   /**
@@ -147,9 +174,10 @@ final class StoppedPods {
    * @param step the description of the change. It is stored in the Lease, for the next process if
    *     this one is killed
    */
-  private void runUnderLease(String step, Consumer<ProgressTracker> change) {
-    ProgressTracker tracker = target.begin();
-    try (ClusterLease lease = target.lease(plan, PURPOSE)) {
+  private void runUnderLease(String step, BiConsumer<TargetContext, ProgressTracker> change) {
+    TargetContext call = target.newCall();
+    ProgressTracker tracker = call.begin();
+    try (ClusterLease lease = call.lease(plan, PURPOSE)) {
       lease.keep(List.of(step));
       lease.takeInTurn(tracker);
       if (set().get() != null) {
@@ -157,21 +185,21 @@ final class StoppedPods {
         away.clear();
         withheld = null;
       }
-      change.accept(tracker);
+      change.accept(call, tracker);
     }
   }
 
-  private void recreate(String pod) {
+  private void recreate(String pod, KubernetesWriter writer) {
     Pod was = away.get(pod);
     boolean last = away.size() == (was == null ? 0 : 1);
     // A StatefulSet that exists was created by a later deployment, and recreates the pod itself.
     if (set().get() == null) {
       if (last && withheld != null) {
         requireSameDeployment();
-        restore(withheld);
+        restore(withheld, writer);
       } else if (was != null) {
         requireSameDeployment();
-        client.resource(unscheduledCopy(was)).create();
+        writer.create(unscheduledCopy(was));
       }
     }
     away.remove(pod);
@@ -214,13 +242,13 @@ final class StoppedPods {
     return pod.getMetadata().getDeletionTimestamp() == null && PodHealth.runs(pod);
   }
 
-  private void orphanPods(ProgressTracker tracker) {
+  private void orphanPods(KubernetesWriter writer, ProgressTracker tracker) {
     StatefulSet set = set().get();
     if (set != null) {
       requireOwn(set);
       withheld = set;
       deployed = deployed();
-      set().withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+      writer.delete(set, DeletionPropagation.ORPHAN);
       set().waitUntilCondition(Objects::isNull, millis(tracker), TimeUnit.MILLISECONDS);
     }
   }
@@ -237,16 +265,14 @@ final class StoppedPods {
     }
   }
 
-  private void restore(StatefulSet set) {
-    client
-        .resource(
-            new StatefulSetBuilder()
-                .withMetadata(identity(set.getMetadata()))
-                .withSpec(set.getSpec())
-                .build())
-        .fieldManager(Ownership.FIELD_MANAGER)
-        .serverSideApply();
-    FieldManagers.restore(client, set);
+  private static void restore(StatefulSet set, KubernetesWriter writer) {
+    writer.apply(
+        new StatefulSetBuilder()
+            .withMetadata(identity(set.getMetadata()))
+            .withSpec(set.getSpec())
+            .build(),
+        false);
+    FieldManagers.restore(writer, set);
   }
 
   private static Pod unscheduledCopy(Pod pod) {

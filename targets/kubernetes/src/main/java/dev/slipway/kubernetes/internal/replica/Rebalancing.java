@@ -39,8 +39,8 @@ public final class Rebalancing {
         new Rebalancing(access, target.begin(), ReplicationThrottle.of(target, access.plan()));
     try (ClusterLease lease = target.lease(access.plan(), PURPOSE);
         RequestExecutor requests = new RequestExecutor()) {
+      lease.keep(List.of(PURPOSE));
       lease.takeInTurn(rebalancing.tracker);
-      lease.requireHeld(List.of(PURPOSE));
       requests.run(rebalancing::move);
     }
   }

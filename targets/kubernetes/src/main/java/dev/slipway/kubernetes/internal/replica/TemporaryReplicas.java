@@ -1,11 +1,13 @@
 package dev.slipway.kubernetes.internal.replica;
 
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,16 +82,30 @@ public record TemporaryReplicas(
     if (noted.isEmpty()) {
       return;
     }
-    throttle.place(
-        replicas,
+    List<PartitionReplicas> moves =
         replicas.partitions().stream()
             .flatMap(partition -> alone(partition, noted).stream())
-            .toList(),
-        tracker,
-        left ->
-            tracker.report(
-                "restart",
-                "removing temporary replicas: " + Quantities.count(left, "partition") + " left"));
+            .toList();
+    Set<String> topics = moves.stream().map(PartitionReplicas::topic).collect(Collectors.toSet());
+    throttle
+        .annotations()
+        .admission()
+        .whileUndoing(
+            Acceptance.changing(
+                delta ->
+                    delta.path().equals(Subject.Topic.REPLICAS)
+                        && topics.contains(delta.subject().name())),
+            () ->
+                throttle.place(
+                    replicas,
+                    moves,
+                    tracker,
+                    left ->
+                        tracker.report(
+                            "restart",
+                            "removing temporary replicas: "
+                                + Quantities.count(left, "partition")
+                                + " left")));
     throttle.annotations().write(AnnotationKey.SECOND_COPIES, Set.of());
   }
 

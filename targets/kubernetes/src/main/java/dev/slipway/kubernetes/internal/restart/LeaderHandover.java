@@ -5,8 +5,8 @@ import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -50,7 +50,7 @@ public final class LeaderHandover {
    *
    * @param leaving the names of the pods that are to be removed
    */
-  public void run(KubernetesClient client, Collection<String> leaving) {
+  public void run(KubernetesWriter writer, Collection<String> leaving) {
     Set<String> mayLead = new HashSet<>(leaving);
     Set<String> deleted = new HashSet<>();
     Optional<Pod> leader = awaitLeader(deleted);
@@ -60,7 +60,7 @@ public final class LeaderHandover {
           "restart",
           pod.getMetadata().getName()
               + " restarts, so that another ZooKeeper server becomes the leader");
-      client.resource(pod).delete();
+      writer.delete(pod);
       deleted.add(pod.getMetadata().getUid());
       leader = awaitLeader(deleted);
     }

@@ -6,8 +6,6 @@ import java.util.Map;
 
 /** Actions before restarts, which protect data that only one node has. */
 public interface PreRestartHook {
-  /** Checks before each restart that the cluster's Lease is still held, and throws if it is not. */
-  void requireLease();
 
   /** Prepares the restart of a node that serves, such as by copying partitions to other brokers. */
   void beforeRestart(WorkloadPlan workload);

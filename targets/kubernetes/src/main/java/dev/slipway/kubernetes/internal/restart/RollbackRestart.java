@@ -11,8 +11,9 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.manifest.Labels;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
@@ -28,10 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * before their replicas are in sync.
  */
 public record RollbackRestart(
-    KubernetesClient client,
-    KubernetesAccess access,
-    ProgressTracker tracker,
-    Runnable leaseCheck) {
+    KubernetesWriter writer, KubernetesAccess access, ProgressTracker tracker) {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
   /** Replaces the pods that Slipway has created, and waits until all pods are ready. */
@@ -63,7 +61,7 @@ public record RollbackRestart(
   }
 
   private PodResource pod(WorkloadPlan workload, String name) {
-    return client.pods().inNamespace(workload.identity().namespace()).withName(name);
+    return writer.client().pods().inNamespace(workload.identity().namespace()).withName(name);
   }
 
   private List<NodePlan> own(WorkloadPlan workload) {
@@ -82,9 +80,15 @@ public record RollbackRestart(
   }
 
   private void delete(WorkloadPlan workload, NodePlan node) {
-    leaseCheck.run();
+
     tracker.report("restart", node.name() + " is stopping");
-    pod(workload, node.name()).delete();
+    writer.delete(
+        new PodBuilder()
+            .withNewMetadata()
+            .withNamespace(workload.identity().namespace())
+            .withName(node.name())
+            .endMetadata()
+            .build());
   }
 
   private void awaitReady(WorkloadPlan workload, NodePlan node) {

@@ -14,9 +14,8 @@ import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +42,7 @@ public final class RollingRestart {
   /** The time in which a failed readiness probe is repeated, or a quorum elects a new leader. */
   private static final Duration RECOVERY = Duration.ofSeconds(30);
 
-  private final KubernetesClient client;
+  private final KubernetesWriter writer;
   private final PodWatch watch;
   private final PodReadinessAwaiter readiness;
   private final ProgressTracker tracker;
@@ -58,13 +57,13 @@ public final class RollingRestart {
   private int begun;
 
   public RollingRestart(
-      KubernetesClient client,
+      KubernetesWriter writer,
       KubernetesAccess access,
       PodWatch watch,
       PodReadinessAwaiter readiness,
       ProgressTracker tracker,
       PreRestartHook precautions) {
-    this.client = client;
+    this.writer = writer;
     this.watch = watch;
     this.readiness = readiness;
     this.tracker = tracker;
@@ -143,7 +142,7 @@ public final class RollingRestart {
       if (!idle.isEmpty()) {
         total = idle.size();
         begun = 0;
-        delete(workload, idle, PodResource::delete);
+        delete(workload, idle, writer::delete);
       }
     }
     readiness.awaitExisting(replaced.keySet(), outdated, Set.copyOf(replaced.values()));
@@ -172,7 +171,7 @@ public final class RollingRestart {
   public void killAndRestart(WorkloadPlan workload) {
     total = workload.replicas();
     begun = 0;
-    restart(workload, workload.nodes(), pod -> pod.withGracePeriod(1).delete());
+    restart(workload, workload.nodes(), pod -> writer.delete(pod, 1));
   }
 
   /**
@@ -250,27 +249,24 @@ public final class RollingRestart {
   }
 
   private void restart(WorkloadPlan workload, List<NodePlan> nodes) {
-    restart(workload, nodes, PodResource::delete);
+    restart(workload, nodes, writer::delete);
   }
 
-  private void restart(
-      WorkloadPlan workload, List<NodePlan> nodes, Consumer<? super PodResource> deletion) {
+  private void restart(WorkloadPlan workload, List<NodePlan> nodes, Consumer<Pod> deletion) {
     delete(workload, nodes, deletion);
     awaitStarts(workload);
   }
 
-  private void delete(
-      WorkloadPlan workload, List<NodePlan> nodes, Consumer<? super PodResource> deletion) {
+  private void delete(WorkloadPlan workload, List<NodePlan> nodes, Consumer<Pod> deletion) {
     new DeletedTopicSettings(access).beforeStart(workload.role());
-    precautions.requireLease();
+
     Map<String, Pod> before = watch.pods();
     for (NodePlan node : nodes) {
       begun++;
       readiness.podProgress().beginRestart(node.name(), workload.role(), begun, total);
       Pod old = before.get(node.name());
       if (old != null) {
-        deletion.accept(
-            client.pods().inNamespace(workload.identity().namespace()).withName(node.name()));
+        deletion.accept(old);
       }
       replaced.put(node.name(), old == null ? "" : old.getMetadata().getUid());
     }

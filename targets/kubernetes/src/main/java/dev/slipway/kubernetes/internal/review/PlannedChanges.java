@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,7 +91,9 @@ public final class PlannedChanges {
             PlannedUsers.acls(next));
   }
 
-  /** Returns the changes of ACLs, then the passwords and quotas of the users that are new. */
+  /**
+   * Returns the changes of ACLs, the deleted passwords, and the passwords and quotas of new users.
+   */
   public static List<Delta> users(Optional<ClusterPlan> deployed, ClusterPlan next) {
     List<Delta> deltas = new ArrayList<>(acls(deployed, next));
     Set<String> known =
@@ -98,6 +101,17 @@ public final class PlannedChanges {
             .flatMap(plan -> PlannedUsers.of(plan).stream())
             .map(UserPlan::principal)
             .collect(Collectors.toSet());
+    if (next.spec().security().isPresent()) {
+      Set<String> kept = withPasswords(next);
+      deployed.filter(SecurityUpdater::isSecured).stream()
+          .flatMap(plan -> withPasswords(plan).stream())
+          .filter(user -> !kept.contains(user))
+          .forEach(
+              user ->
+                  deltas.add(
+                      Delta.of(
+                          new Subject.Password("User:" + user), "password", Secrets.MASK, null)));
+    }
     for (UserPlan user : PlannedUsers.of(next)) {
       if (known.add(user.principal())) {
         String name = "User:" + user.principal();
@@ -161,5 +175,12 @@ public final class PlannedChanges {
         .config()
         .value(MINIMUM)
         .map(value -> SettingValues.canonical(MINIMUM, value));
+  }
+
+  private static Set<String> withPasswords(ClusterPlan plan) {
+    return PlannedUsers.of(plan).stream()
+        .filter(user -> user.authentications().contains(Authentication.SCRAM_SHA_512))
+        .map(UserPlan::principal)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -2,7 +2,9 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,5 +29,13 @@ public final class ClusterClaims {
                             Pattern.quote(
                                     PodNames.DATA_CLAIM + NodeLayout.of(spec, role).statefulSet())
                                 + "-\\d+")));
+  }
+
+  /** Checks whether an object is the claim of a controller that is no broker. */
+  public static boolean isOfControllers(ClusterSpec spec, HasMetadata object) {
+    return object instanceof PersistentVolumeClaim claim
+        && isOfNodes(spec, claim)
+        && MigrationSpec.controllersOf(spec).isPresent()
+        && NodeLayout.of(spec, NodeRole.CONTROLLER).isIn(claim.getMetadata().getLabels());
   }
 }

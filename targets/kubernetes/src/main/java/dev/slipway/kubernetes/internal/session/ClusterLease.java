@@ -18,6 +18,7 @@ import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -48,7 +49,7 @@ import org.slf4j.LoggerFactory;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/leases/">Kubernetes: Leases</a>
  */
-public final class ClusterLease implements AutoCloseable {
+public final class ClusterLease implements WriteAdmission.HeldLease, AutoCloseable {
   /**
    * The purpose of scheduled maintenance. It waits for any other change, and others wait for it.
    */
@@ -64,9 +65,16 @@ public final class ClusterLease implements AutoCloseable {
 
   static final Duration LENGTH = Duration.ofSeconds(15);
 
+  /**
+   * The time after a renewal in which requests are admitted. One renewal may be missing, and a
+   * request has the rest of the {@link #LENGTH} to arrive.
+   */
+  private static final Duration MAX_AGE = RENEWAL.multipliedBy(2);
+
   private static final Logger LOG = LoggerFactory.getLogger(ClusterLease.class);
 
   private final KubernetesClient client;
+  private final WriteAdmission admission;
   private final String cluster;
   private final String namespace;
   private final String purpose;
@@ -101,12 +109,14 @@ public final class ClusterLease implements AutoCloseable {
    */
   ClusterLease(
       KubernetesClient client,
+      WriteAdmission admission,
       String cluster,
       String namespace,
       String purpose,
       LeaseRenewals renewals,
       Clock clock) {
     this.client = client;
+    this.admission = admission;
     this.renewals = renewals;
     this.clock = clock;
     this.sinceRenewal = Stopwatch.start(clock);
@@ -127,6 +137,7 @@ public final class ClusterLease implements AutoCloseable {
    * @throws ApplyException if another process holds it for another purpose
    */
   public boolean awaitOthers(ProgressTracker tracker) {
+    requireNotLost();
     if (isHeld()) {
       return false;
     }
@@ -259,10 +270,11 @@ public final class ClusterLease implements AutoCloseable {
    * @return false if another process took the Lease first
    */
   public synchronized boolean take(ProgressTracker tracker) {
+    requireNotLost();
     if (isHeld()) {
-      requireRecent(split(steps));
       return true;
     }
+    admission.requireInScope(fresh());
     Lease there = resource().get();
     if (other(there).isPresent()) {
       return false;
@@ -278,7 +290,6 @@ public final class ClusterLease implements AutoCloseable {
       // An interrupted request could take the Lease after this call has ended.
       held = DaemonThreads.call(() -> there == null ? next.create() : next.update());
       mayBeHeld = false;
-      lost = null;
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
         return false;
@@ -286,11 +297,9 @@ public final class ClusterLease implements AutoCloseable {
       throw ApiServerError.of("create", fresh(), e);
     }
     sinceRenewal = sinceRequest;
+    admission.hold(this);
     if (!left.isEmpty()) {
       tracker.report("lease", "an interrupted change did not complete these steps: " + left);
-    }
-    if (renewal != null) {
-      renewal.shutdownNow();
     }
     renewal =
         Executors.newSingleThreadScheduledExecutor(CallThreads.factory("slipway-lease-" + cluster));
@@ -421,26 +430,59 @@ public final class ClusterLease implements AutoCloseable {
   /** The titles of the steps of a change, and whether its Lease is still renewed. */
   public record HolderSteps(List<String> completed, List<String> remaining, boolean isAlive) {}
 
+  /** Writes the remaining steps into the Lease, for the next process if this one is killed. */
+  public synchronized void recordSteps(List<String> left) {
+    keep(left);
+    if (!annotation(held, STEPS).equals(steps)) {
+      // After a failure, the next renewal writes the steps.
+      Optional<KubernetesClientException> unused = renew();
+    }
+  }
+
   /**
-   * Renews the Lease before a change, and fails if this process has lost it. This prevents two
-   * processes from changing the cluster at the same time.
+   * {@inheritDoc} An overdue renewal is made now.
    *
-   * @param left the remaining steps, for the next process if this one is killed
    * @throws ApplyException if the Lease was lost
    * @throws KubernetesClientException if it may have been lost, because the API server can't be
    *     reached
    */
-  public void requireHeld(List<String> left) {
-    keep(left);
-    Optional<KubernetesClientException> failure = renew();
-    if (hasExpired()) {
-      // The renewal counts from the start of the request, which may have taken longer than the
-      // Lease lasts.
+  @Override
+  public void requireRecent() {
+    if (!isRenewedRecently()) {
+      renewOverdue();
+    }
+  }
+
+  private synchronized void renewOverdue() {
+    Optional<KubernetesClientException> failure = Optional.empty();
+    // A renewal counts from the start of its request, during which this process may be paused.
+    for (int attempt = 0; attempt < 2 && !isRenewedRecently(); attempt++) {
       failure = renew();
     }
-    if (hasExpired() && failure.isPresent()) {
-      throw failure.get();
+    requireNotLost();
+    if (!isRenewedRecently()) {
+      throw failure.orElseGet(
+          () ->
+              new KubernetesClientException(
+                  "the Lease of cluster "
+                      + cluster
+                      + " was not renewed within "
+                      + MAX_AGE.toSeconds()
+                      + " s",
+                  HttpURLConnection.HTTP_GATEWAY_TIMEOUT,
+                  null));
     }
+  }
+
+  /** Checks both clocks, since the monotonic one stands still while a computer sleeps. */
+  private boolean isRenewedRecently() {
+    boolean isRecent = sinceRenewal.elapsed().compareTo(MAX_AGE) < 0;
+    Lease own = held;
+    return isRecent && own != null && own.getSpec().getRenewTime().plus(MAX_AGE).isAfter(now());
+  }
+
+  /** Throws after a loss. The Lease isn't taken again, since the call's plan may be outdated. */
+  private void requireNotLost() {
     String taker = lost;
     if (taker != null) {
       throw new ApplyException(
@@ -453,24 +495,6 @@ public final class ClusterLease implements AutoCloseable {
               + LENGTH.toSeconds()
               + " s; completed steps remain\n  fix: repeat the call to continue");
     }
-  }
-
-  /**
-   * Does what {@link #requireHeld} does, unless the Lease has these steps and was renewed so
-   * recently that nobody can have taken it.
-   */
-  public synchronized void requireRecent(List<String> left) {
-    if (held == null
-        || !annotation(held, STEPS).equals(String.join(SEPARATOR, left))
-        || sinceRenewal.elapsed().compareTo(RENEWAL) > 0
-        || hasExpired()) {
-      requireHeld(left);
-    }
-  }
-
-  private boolean hasExpired() {
-    Lease own = held;
-    return own != null && !own.getSpec().getRenewTime().plus(LENGTH).isAfter(now());
   }
 
   private boolean isOwn(@Nullable Lease lease) {
@@ -495,6 +519,7 @@ public final class ClusterLease implements AutoCloseable {
    */
   @Override
   public synchronized void close() {
+    admission.release(this);
     if (renewal != null) {
       renewal.shutdownNow();
     }

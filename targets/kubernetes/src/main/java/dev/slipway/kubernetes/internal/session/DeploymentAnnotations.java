@@ -4,14 +4,12 @@ import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
@@ -24,14 +22,14 @@ import java.util.TreeSet;
  * object. They have a field manager of their own, so a deployment doesn't delete them.
  */
 public final class DeploymentAnnotations {
-  public static final String FIELD_MANAGER = Ownership.FIELD_MANAGER + "-notes";
+  public static final String FIELD_MANAGER = KubernetesWriter.UNRENDERED_FIELD_MANAGER;
 
   /**
    * The length above which a text is stored as binary data. All annotations together hold 256 KiB.
    */
   private static final int MAX_ANNOTATION_LENGTH = 16 * 1024;
 
-  private final KubernetesClient client;
+  private final KubernetesWriter writer;
   private final Resource<ConfigMap> owner;
   private final AnnotationCache cache;
 
@@ -41,9 +39,10 @@ public final class DeploymentAnnotations {
 
   public DeploymentAnnotations(TargetContext target, ClusterRef cluster) {
     this.cache = target.annotationCache();
-    this.client = target.client();
+    this.writer = target.writer();
     this.owner =
-        client
+        target
+            .client()
             .configMaps()
             .inNamespace(cluster.namespace())
             .withName(OwnerObject.name(cluster.name()));
@@ -162,6 +161,11 @@ public final class DeploymentAnnotations {
         || !AnnotationKey.PENDING.of(state).isEmpty();
   }
 
+  /** Returns the admission of the call that writes the annotations. */
+  public WriteAdmission admission() {
+    return writer.admission();
+  }
+
   /** Reads the words of an annotation; the result is empty if there is none. */
   public Set<String> read(AnnotationKey note) {
     return cache.read(owner).map(note::of).orElse(Set.of());
@@ -191,16 +195,9 @@ public final class DeploymentAnnotations {
           Collections.singletonMap(note.file(), isLong ? CompressedText.encode(text) : null);
       cache.write(
           () ->
-              client
-                  .resource(state.get())
-                  .patch(
-                      new PatchContext.Builder()
-                          .withPatchType(PatchType.JSON_MERGE)
-                          .withFieldManager(FIELD_MANAGER)
-                          .build(),
-                      Serialization.asJson(
-                          Map.of(
-                              "metadata", Map.of("annotations", annotation), "binaryData", file))));
+              writer.mergeUnrendered(
+                  state.get(),
+                  Map.of("metadata", Map.of("annotations", annotation), "binaryData", file)));
     }
   }
 }

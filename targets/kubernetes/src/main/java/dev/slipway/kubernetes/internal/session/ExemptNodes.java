@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.image.DataValidation;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -13,12 +13,12 @@ import java.util.TreeSet;
  * @see DataValidation
  */
 public final class ExemptNodes {
-  private final KubernetesClient client;
+  private final KubernetesWriter writer;
   private final WorkloadPlan nodes;
 
   /** Creates a writer for the nodes of a workload to which {@link DataValidation} applies. */
-  public ExemptNodes(KubernetesClient client, WorkloadPlan nodes) {
-    this.client = client;
+  public ExemptNodes(KubernetesWriter writer, WorkloadPlan nodes) {
+    this.writer = writer;
     this.nodes = nodes;
   }
 
@@ -27,7 +27,7 @@ public final class ExemptNodes {
    * workload has no configuration yet.
    */
   public void write(Set<String> pods) {
-    new UnrenderedFile(client, nodes, DataValidation.EXEMPT)
+    new UnrenderedFile(writer, nodes, DataValidation.EXEMPT)
         .write(String.join("\n", new TreeSet<>(pods)));
   }
 }

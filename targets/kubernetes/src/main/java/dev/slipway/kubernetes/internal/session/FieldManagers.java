@@ -1,10 +1,8 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Map;
 
@@ -25,20 +23,14 @@ public final class FieldManagers {
    *
    * @param before the object as it was read before its deletion
    */
-  public static void restore(KubernetesClient client, HasMetadata before) {
+  public static void restore(KubernetesWriter writer, HasMetadata before) {
     List<ManagedFieldsEntry> managers =
         before.getMetadata().getManagedFields().stream()
             // The controllers own the status, which the new object does not have yet.
             .filter(entry -> entry.getSubresource() == null || entry.getSubresource().isEmpty())
             .toList();
     if (!managers.isEmpty()) {
-      client
-          .resource(before)
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              client
-                  .getKubernetesSerialization()
-                  .asJson(Map.of("metadata", Map.of("managedFields", managers))));
+      writer.merge(before, Map.of("metadata", Map.of("managedFields", managers)));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.plan.CompanionPlan;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /** Identifies the objects of a cluster by their labels. */
 public final class Ownership {
   /** The field manager with which Slipway applies objects. */
-  public static final String FIELD_MANAGER = "slipway";
+  public static final String FIELD_MANAGER = KubernetesWriter.FIELD_MANAGER;
 
   /**
    * An annotation with a digest of the applied object, to detect changes without a further request.

@@ -4,6 +4,8 @@ import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Verifier;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,6 +22,7 @@ public final class TargetContext {
   private final ClusterRef cluster;
   private final ProviderSource providers;
 
+  private final WriteAdmission admission;
   private final AnnotationCache annotationCache = new AnnotationCache();
   private volatile boolean responded;
   private volatile Optional<String> reportedVersion = Optional.empty();
@@ -29,7 +32,8 @@ public final class TargetContext {
   private ClusterAdmin.@Nullable Factory admins;
   private @Nullable Verifier verifier;
 
-  private TargetContext(TargetOptions options, ClusterRef cluster) {
+  private TargetContext(TargetOptions options, ClusterRef cluster, WriteAdmission admission) {
+    this.admission = admission;
     this.cluster = cluster;
     this.providers = options.cache().providers();
     this.options = options;
@@ -42,7 +46,34 @@ public final class TargetContext {
 
   /** Creates a context whose events and failures name a cluster. */
   public static TargetContext of(TargetOptions options, ClusterRef cluster) {
-    return new TargetContext(options, cluster);
+    return new TargetContext(
+        options, cluster, new WriteAdmission(cluster.name(), cluster.namespace()));
+  }
+
+  /** Returns the context of the same call with other options. */
+  public TargetContext with(TargetOptions others) {
+    return new TargetContext(others, cluster, admission);
+  }
+
+  /**
+   * Returns the context of a further call, which has no Lease and has accepted nothing. It doesn't
+   * repeat the first requests of this one.
+   */
+  public TargetContext newCall() {
+    TargetContext next = of(options, cluster);
+    next.reportedVersion = reportedVersion;
+    next.responded = responded;
+    return next;
+  }
+
+  /** Returns the admission of the requests by which this call changes the cluster. */
+  public WriteAdmission admission() {
+    return admission;
+  }
+
+  /** Returns the only way in which this call changes Kubernetes. */
+  public KubernetesWriter writer() {
+    return new KubernetesWriter(client(), admission);
   }
 
   public ClusterRef cluster() {
@@ -126,18 +157,21 @@ public final class TargetContext {
   }
 
   /**
-   * Creates the Lease of a cluster, which isn't held yet.
+   * Creates the Lease of a cluster, which isn't held yet. While it is, this call may change the
+   * namespaces of the plan.
    *
    * @param purpose describes the change; two processes that make the same change have equal
    *     purposes
    */
   public ClusterLease lease(ClusterPlan plan, String purpose) {
+    admission.include(plan);
     return lease(ClusterRef.of(plan.spec()), purpose);
   }
 
   public ClusterLease lease(ClusterRef of, String purpose) {
     return new ClusterLease(
         client(),
+        admission,
         of.name(),
         of.namespace(),
         purpose,

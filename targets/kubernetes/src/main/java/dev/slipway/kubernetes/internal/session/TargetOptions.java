@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.internal.library.Fabric8Versions;
 import dev.slipway.kubernetes.manifest.Patches;
@@ -9,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The user's options for a deployment to Kubernetes.
@@ -20,7 +22,8 @@ import java.util.function.Consumer;
  * @param progress the listener for the progress of a change
  * @param platform the settings for the Kubernetes cluster
  * @param transition the settings for changes of a running cluster
- * @param nodes the receiver of the requests to nodes; empty for the nodes in the pods
+ * @param nodes returns the receiver of the requests of a call to nodes; empty for the nodes in the
+ *     pods
  * @param timeout the time after which a call returns; empty if it waits for its end
  * @param clock the clock that measures the time since the Lease was renewed
  */
@@ -32,7 +35,7 @@ public record TargetOptions(
     Consumer<? super Progress> progress,
     PlatformOptions platform,
     RolloutOptions transition,
-    Optional<NodeRequests> nodes,
+    Optional<Function<KafkaAdmission, NodeRequests>> nodes,
     Optional<Duration> timeout,
     Clock clock,
     TargetCache cache) {
@@ -117,7 +120,7 @@ public record TargetOptions(
   }
 
   /** Returns a copy whose requests to nodes go to a model, and whose process can be paused. */
-  public TargetOptions simulating(NodeRequests model, Clock simulated) {
+  public TargetOptions simulating(Function<KafkaAdmission, NodeRequests> model, Clock simulated) {
     return new TargetOptions(
         client,
         limit,

@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.session;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -14,11 +14,11 @@ import java.util.Optional;
 public final class UnfinishedMarker {
   private final Optional<UnrenderedFile> file;
 
-  public UnfinishedMarker(KubernetesClient client, ClusterPlan plan) {
+  public UnfinishedMarker(KubernetesWriter writer, ClusterPlan plan) {
     this.file =
         plan.workload(NodeRole.BROKER)
             .filter(NodeAgent::reportsDeployments)
-            .map(brokers -> new UnrenderedFile(client, brokers, NodeAgent.UNFINISHED_FILE));
+            .map(brokers -> new UnrenderedFile(writer, brokers, NodeAgent.UNFINISHED_FILE));
   }
 
   /** Writes the present time, unless an earlier deployment is unfinished. */

@@ -2,15 +2,13 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.image.SecretData;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +19,13 @@ import java.util.Optional;
  * A file among the configuration of a workload that is no part of its manifests. It has another
  * field manager, so a deployment doesn't delete it, and a change of it restarts no pod.
  */
-public record UnrenderedFile(KubernetesClient client, WorkloadPlan nodes, String name) {
+public record UnrenderedFile(KubernetesWriter writer, WorkloadPlan nodes, String name) {
   /**
    * Returns the ConfigMap, or the Secret that takes its place if a setting is secret. Both exist
    * while the pods change from one to the other.
    */
   private List<HasMetadata> configurations() {
+    KubernetesClient client = writer.client();
     String namespace = nodes.identity().namespace();
     List<HasMetadata> both = new ArrayList<>();
     Optional.ofNullable(client.configMaps().inNamespace(namespace).withName(nodes.name()).get())
@@ -63,16 +62,8 @@ public record UnrenderedFile(KubernetesClient client, WorkloadPlan nodes, String
         .filter(there -> !textIn(there).equals(Optional.of(text)))
         .forEach(
             there ->
-                client
-                    .resource(there)
-                    .patch(
-                        new PatchContext.Builder()
-                            .withPatchType(PatchType.JSON_MERGE)
-                            .withFieldManager(DeploymentAnnotations.FIELD_MANAGER)
-                            .build(),
-                        Serialization.asJson(
-                            Map.of(
-                                there instanceof Secret ? "stringData" : "data",
-                                Map.of(name, text)))));
+                writer.mergeUnrendered(
+                    there,
+                    Map.of(there instanceof Secret ? "stringData" : "data", Map.of(name, text))));
   }
 }

@@ -114,20 +114,22 @@ public final class TopicSettings {
   }
 
   /**
-   * Deletes the recorded settings from their topics, which then use the defaults of the brokers.
-   * The same request has the planned settings, since a new cleanup policy may replace a retention.
+   * Deletes the recorded settings from some planned topics, which then use the defaults of the
+   * brokers. The same request has the planned settings, since a new cleanup policy may replace a
+   * retention.
    */
   public static void deleteLeftOut(
-      ClusterPlan plan, ClusterAdmin admin, DeploymentAnnotations notes) {
-    Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.TOPIC_SETTINGS));
-    if (leftOut.isEmpty()) {
+      ClusterPlan plan, List<TopicPlan> topics, ClusterAdmin admin, DeploymentAnnotations notes) {
+    Set<String> recorded = new TreeSet<>(notes.read(AnnotationKey.TOPIC_SETTINGS));
+    if (recorded.isEmpty()) {
       return;
     }
+    Set<String> leftOut = new TreeSet<>(recorded);
     leftOut.removeAll(configured(plan));
     Map<String, Set<String>> removed = byTopic(leftOut);
     Map<String, Map<String, Optional<String>>> changes = new TreeMap<>();
-    for (TopicPlan topic : plan.topics()) {
-      // A topic that is left out stays as it is.
+    // A topic that is left out stays as it is.
+    for (TopicPlan topic : topics) {
       if (removed.containsKey(topic.name())) {
         Map<String, Optional<String>> values = new TreeMap<>();
         topic.settings().forEach((name, value) -> values.put(name, Optional.of(value)));
@@ -136,6 +138,10 @@ public final class TopicSettings {
       }
     }
     admin.configureTopics(changes);
-    notes.write(AnnotationKey.TOPIC_SETTINGS, Set.of());
+    Set<String> others =
+        plan.topics().stream().map(TopicPlan::name).collect(Collectors.toCollection(HashSet::new));
+    topics.forEach(topic -> others.remove(topic.name()));
+    leftOut.removeIf(setting -> !others.contains(setting.substring(0, setting.indexOf('/'))));
+    notes.write(AnnotationKey.TOPIC_SETTINGS, leftOut);
   }
 }

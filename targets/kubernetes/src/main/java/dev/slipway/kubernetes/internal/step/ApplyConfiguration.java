@@ -21,7 +21,7 @@ import dev.slipway.kubernetes.internal.session.ExemptNodes;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.UnfinishedMarker;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +54,6 @@ final class ApplyConfiguration implements DeploymentStep {
     ZooKeeperServerRemoval leaving = ZooKeeperServerRemoval.of(rollout.difference());
     if (!leaving.pods().isEmpty()) {
       handOverLeadership(leaving, rollout);
-      rollout.requireLease();
     }
     write(rollout.difference(), rollout.context());
   }
@@ -66,7 +65,7 @@ final class ApplyConfiguration implements DeploymentStep {
     try (KubernetesAccess access = new KubernetesAccess(context.target(), allServers);
         PodWatch watch =
             PodWatch.ofPods(context.client(), allServers.name(), PodNames.namespaces(allServers))) {
-      new LeaderHandover(access, watch, context.tracker()).run(context.client(), leaving.pods());
+      new LeaderHandover(access, watch, context.tracker()).run(context.writer(), leaving.pods());
     }
   }
 
@@ -76,7 +75,7 @@ final class ApplyConfiguration implements DeploymentStep {
    */
   static void write(Difference difference, DeployContext context) {
     ClusterPlan plan = difference.rendered().plan();
-    KubernetesClient client = context.client();
+    KubernetesWriter writer = context.writer();
     if (difference.changesListeners()) {
       context.listeners().keepCurrentListeners(plan);
     }
@@ -99,13 +98,13 @@ final class ApplyConfiguration implements DeploymentStep {
       // The marker of a new state changes its field manager, so that the next apply keeps it.
       notes.write(AnnotationKey.UNFINISHED, Set.of("true"));
       difference.settings().recordRemovedSettings(notes);
-      new UnfinishedMarker(client, plan).set();
+      new UnfinishedMarker(writer, plan).set();
     }
     NodeRacks.of(context.target(), plan).ifPresent(NodeRacks::update);
-    BrokersWithData.keep(client, difference);
+    BrokersWithData.keep(writer, difference);
     for (WorkloadPlan nodes : DataValidation.of(plan)) {
       FirstStarts.exempt(nodes, difference.observed())
-          .ifPresent(new ExemptNodes(client, nodes)::write);
+          .ifPresent(new ExemptNodes(writer, nodes)::write);
     }
   }
 }

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +34,12 @@ final class ApplyNetworkPolicies implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     Difference difference = rollout.difference();
-    KubernetesClient client = rollout.context().client();
+
     if (rollout.plan().spec().networkPolicies().isEmpty()) {
       // Policies that are no longer specified would deny new ports.
       difference.leftovers().stream()
           .filter(object -> object.getKind().equals(HasMetadata.getKind(NetworkPolicy.class)))
-          .forEach(policy -> client.resource(policy).delete());
+          .forEach(rollout.context().writer()::delete);
     }
     rollout
         .context()
@@ -51,7 +50,9 @@ final class ApplyNetworkPolicies implements DeploymentStep {
                 .flatMap(
                     wanted ->
                         temporaryPolicy(
-                            wanted, client.resource(wanted).get(), difference.observed())
+                            wanted,
+                            rollout.context().client().resource(wanted).get(),
+                            difference.observed())
                             .stream())
                 .toList());
   }

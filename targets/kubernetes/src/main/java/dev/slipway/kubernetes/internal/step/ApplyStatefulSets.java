@@ -98,7 +98,7 @@ final class ApplyStatefulSets implements DeploymentStep {
    */
   private static void addControllers(int members, Rollout rollout) {
     DeployContext context = rollout.context();
-    rollout.requireLease();
+
     context.planner().setQuorumMembers(members);
     RenderedPlan next = context.planner().next().rendered();
     ApplyConfiguration.write(context.reader().read(next), context);

@@ -18,9 +18,6 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +75,7 @@ final class BeginMigrationPhase implements DeploymentStep {
     if (phase.isPresent()) {
       DeploymentAnnotations annotations = new DeploymentAnnotations(context.target(), plan);
       new RollbackPreparation(context, stored, annotations).prepare(phase.get(), rollout.desired());
-      rollout.requireLease();
+
       context
           .applier()
           .apply(
@@ -115,12 +112,8 @@ final class BeginMigrationPhase implements DeploymentStep {
    * cluster.
    */
   private static void annotateClaims(Rollout rollout, String clusterId) {
-    KubernetesClient client = rollout.context().client();
-    String patch =
-        client
-            .getKubernetesSerialization()
-            .asJson(
-                Map.of("metadata", Map.of("annotations", Map.of(Labels.CLUSTER_ID, clusterId))));
+    Map<String, ?> patch =
+        Map.of("metadata", Map.of("annotations", Map.of(Labels.CLUSTER_ID, clusterId)));
     rollout
         .difference()
         .observed()
@@ -129,7 +122,6 @@ final class BeginMigrationPhase implements DeploymentStep {
             claim ->
                 NodeLayout.of(rollout.plan().spec(), NodeRole.BROKER)
                     .isIn(claim.getMetadata().getLabels()))
-        .forEach(
-            claim -> client.resource(claim).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        .forEach(claim -> rollout.context().writer().merge(claim, patch));
   }
 }

@@ -157,7 +157,7 @@ public final class BrokerConfigurator {
     admin.prepareProbes(plan.brokerIds(), PROBES);
     if (started) {
       // Topics give up their former values only when every broker has the new defaults.
-      TopicSettings.deleteLeftOut(plan, admin, notes);
+      TopicSettings.deleteLeftOut(plan, plan.topics(), admin, notes);
       ensureTopics(admin, existing, moved);
       reportLeaderless(admin);
     }

@@ -10,8 +10,8 @@ import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.UnrenderedFile;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ final class BrokersWithData {
   }
 
   /** Records what the existing objects show, before pods are created. */
-  static void keep(KubernetesClient client, Difference difference) {
+  static void keep(KubernetesWriter writer, Difference difference) {
     ClusterPlan plan = difference.rendered().plan();
     Set<String> names = recorded(difference);
     List<String> all = PodNames.nodes(plan, NodeRole.BROKER);
@@ -69,15 +69,15 @@ final class BrokersWithData {
     }
     all.stream().filter(difference::isReady).forEach(names::add);
     if (!names.isEmpty()) {
-      write(client, plan, names);
+      write(writer, plan, names);
     }
   }
 
-  static void write(KubernetesClient client, ClusterPlan plan, Collection<String> names) {
+  static void write(KubernetesWriter writer, ClusterPlan plan, Collection<String> names) {
     brokers(plan)
         .ifPresent(
             nodes ->
-                new UnrenderedFile(client, nodes, NodeAgent.BROKERS_WITH_DATA)
+                new UnrenderedFile(writer, nodes, NodeAgent.BROKERS_WITH_DATA)
                     .write(String.join("\n", new TreeSet<>(names))));
   }
 }

@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,7 +29,8 @@ public record DeployContext(
   /** Creates the collaborators, and starts the time limit of the deployment. */
   public static DeployContext of(ClusterSpec spec, TargetContext target, RequestExecutor requests) {
     ProgressTracker tracker = target.begin();
-    Applier applier = new Applier(target.client(), requests, tracker, target.options().force());
+    target.admission().include(spec);
+    Applier applier = new Applier(target.writer(), requests, tracker, target.options().force());
     return new DeployContext(
         target,
         requests,
@@ -41,6 +43,10 @@ public record DeployContext(
 
   public KubernetesClient client() {
     return target.client();
+  }
+
+  public KubernetesWriter writer() {
+    return target.writer();
   }
 
   /**

@@ -67,7 +67,7 @@ final class EarlyUpdate {
       shortWait.restart();
     } else if (!isDone && shortWait.passed() && rollout.serving(isReady).isPresent()) {
       isDone = true;
-      rollout.requireLease();
+
       UpdateRunningBrokers.update(rollout);
       UpdatePermissions.update(rollout);
     }

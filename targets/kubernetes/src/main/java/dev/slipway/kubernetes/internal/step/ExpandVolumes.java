@@ -26,11 +26,11 @@ final class ExpandVolumes implements DeploymentStep {
 
   @Override
   public void run(Rollout rollout) {
-    rollout.difference().claimAnnotations().run(rollout.context().client());
+    rollout.difference().claimAnnotations().run(rollout.context().writer());
     VolumeExpansion expansion = rollout.difference().volumeExpansion();
     if (expansion.isNeeded()) {
       DeployContext context = rollout.context();
-      expansion.run(context.client(), context.applier(), context.tracker());
+      expansion.run(context.writer(), context.applier(), context.tracker());
     }
   }
 }

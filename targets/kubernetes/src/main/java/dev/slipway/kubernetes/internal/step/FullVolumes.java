@@ -34,12 +34,12 @@ final class FullVolumes {
                   claim ->
                       PodNames.isClaimOf(claim.getMetadata().getName(), name)
                           && VolumeExpansion.isLargerForNewPod(client.resource(claim).get()))) {
-            rollout.requireLease();
+
             rollout
                 .context()
                 .tracker()
                 .report("restart", name + " restarts, since its volume is larger now");
-            client.resource(pod).delete();
+            rollout.context().writer().delete(pod);
           }
         });
   }

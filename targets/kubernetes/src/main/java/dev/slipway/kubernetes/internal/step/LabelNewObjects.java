@@ -48,7 +48,7 @@ final class LabelNewObjects implements DeploymentStep {
             ExistingObjects.of(found),
             rollout.pods().outdated(),
             client)
-        .run(client, rollout.context().requests());
+        .run(rollout.context().writer(), rollout.context().requests());
   }
 
   private static boolean isNeeded(Rollout rollout) {

@@ -93,6 +93,13 @@ public final class ListenerUpdater {
     return old.get();
   }
 
+  /** Checks whether running brokers have the planned listeners. Nothing is changed. */
+  public boolean areAsPlanned(KubernetesAccess access) {
+    AtomicBoolean result = new AtomicBoolean();
+    changeListeners(access, live -> result.set(live.areAsPlanned()));
+    return result.get();
+  }
+
   /**
    * Returns when every broker advertises the planned addresses at every listener.
    *

@@ -22,7 +22,7 @@ public final class MeshTransition {
   /** Changes the mesh's own configuration if its options request this, and reports warnings. */
   void prepare(RenderedPlan rendered) {
     MeshInspection mesh = context.planner().mesh(rendered);
-    mesh.prepare(context.client());
+    context.target().admission().runPlugIn(() -> mesh.prepare(context.client()));
     report(mesh.before(context.client()));
   }
 
@@ -61,7 +61,7 @@ public final class MeshTransition {
                 .applier()
                 .changes(migration.temporaryPolicies(), difference.observed())
                 .keySet());
-    migration.suspendedPolicies().forEach(policy -> context.client().resource(policy).delete());
+    migration.suspendedPolicies().forEach(context.writer()::delete);
     context
         .tracker()
         .report(

@@ -48,7 +48,7 @@ public record PodOperations(
             context.tracker(),
             new NodeDiagnosis(context.client(), plan, rollout.access(), watch),
             new BrokerProgress(
-                context.client(),
+                context.writer(),
                 rollout.access(),
                 watch,
                 context.tracker(),
@@ -70,7 +70,7 @@ public record PodOperations(
             watch,
             context.tracker()),
         new RollingRestart(
-            context.client(),
+            context.writer(),
             rollout.access(),
             watch,
             readiness,
@@ -84,7 +84,6 @@ public record PodOperations(
                 context.listeners(),
                 context.requests(),
                 context.tracker(),
-                rollout::requireLease,
                 early::runIfWaitIsLong)));
   }
 

@@ -44,7 +44,6 @@ import java.util.function.Consumer;
  * </ul>
  *
  * @param versionCheck runs before the restart of a broker, and throws if the new image is wrong
- * @param leaseCheck runs before each restart, and throws if the Lease was lost
  * @param onDelay runs repeatedly while a node may not restart
  */
 public record PreRestartActions(
@@ -56,16 +55,10 @@ public record PreRestartActions(
     ListenerUpdater listeners,
     RequestExecutor requests,
     ProgressTracker tracker,
-    Runnable leaseCheck,
     Consumer<NodePlan> onDelay)
     implements PreRestartHook {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration REGISTRATION = Duration.ofSeconds(30);
-
-  @Override
-  public void requireLease() {
-    leaseCheck.run();
-  }
 
   @Override
   public Map<NodePlan, String> unreachableOthers(NodePlan node) {

@@ -153,7 +153,7 @@ public final class Preconditions {
     SecurityPlan.of(difference.rendered().plan())
         .ifPresent(
             security ->
-                new CredentialSources(target.client(), security)
+                new CredentialSources(target.writer(), security)
                     .requirePossible(difference.observed()));
   }
 
@@ -226,9 +226,9 @@ public final class Preconditions {
     permissions.addAll(difference.claimAnnotations().permissions());
     requirePermissions(difference.rendered(), permissions);
     requireClientNamespaces(difference);
-    expansion.dryRun(planner.spec().name(), target.client());
+    expansion.dryRun(planner.spec().name(), target.writer());
     applier.dryRun(planner.spec().name(), withoutExpansion(difference));
-    difference.metadata().dryRun(target.client(), requests);
+    difference.metadata().dryRun(target.writer(), requests);
     planner.mesh(difference.rendered()).beforePrepare(target.client()).orThrow();
   }
 

@@ -66,7 +66,7 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
                   namespace.equals(object.getMetadata().getNamespace())
                       && !Ownership.isAlias(object)
                       && !Ownership.isCopy(object))
-          .forEach(object -> client.resource(object).delete());
+          .forEach(context.writer()::delete);
     }
     context
         .tracker()
@@ -108,8 +108,7 @@ record QuorumRemoval(DeployContext context, ClusterSpec stored) {
                           .toList();
                   // Kafka needs none of the data of these nodes, and has no controller during a
                   // rollback.
-                  there.forEach(
-                      object -> context.client().resource(object).withGracePeriod(1).delete());
+                  there.forEach(object -> context.writer().delete(object, 1));
                   return there;
                 },
                 List::isEmpty);

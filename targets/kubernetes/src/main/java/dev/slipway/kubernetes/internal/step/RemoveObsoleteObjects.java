@@ -58,7 +58,6 @@ final class RemoveObsoleteObjects implements DeploymentStep {
     boolean formerServices = difference.leftovers().stream().anyMatch(Service.class::isInstance);
     if (rollout.hasFormerListeners() || formerPorts || formerServices) {
       context.listeners().keepOld();
-      rollout.requireLease();
     }
     if (formerPorts) {
       context.applier().apply(services);
@@ -80,8 +79,8 @@ final class RemoveObsoleteObjects implements DeploymentStep {
             .report("prune", Ownership.named(object) + " is kept, since it may contain partitions");
         continue;
       }
-      rollout.requireLease();
-      context.client().resource(object).delete();
+
+      context.writer().delete(object);
       context.tracker().report("prune", Ownership.named(object) + " is deleted");
     }
   }

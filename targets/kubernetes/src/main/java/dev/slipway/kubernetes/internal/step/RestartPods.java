@@ -136,13 +136,13 @@ final class RestartPods implements DeploymentStep {
                     .toList());
       }
       if (DataValidation.of(rollout.plan()).contains(workload)) {
-        new ExemptNodes(rollout.context().client(), workload).write(Set.of());
+        new ExemptNodes(rollout.context().writer(), workload).write(Set.of());
       }
     }
 
     pods.readiness().awaitAllReady();
     BrokersWithData.write(
-        rollout.context().client(),
+        rollout.context().writer(),
         rollout.plan(),
         PodNames.nodes(rollout.plan(), NodeRole.BROKER));
     pods.readiness()
@@ -218,7 +218,7 @@ final class RestartPods implements DeploymentStep {
     if (losesMetadata(rollout)) {
       if (outdated.stream().anyMatch(pods.readiness()::serves)) {
         // The server may start without data; diff reports this loss.
-        new ExemptNodes(context.client(), servers).write(Set.copyOf(outdated));
+        new ExemptNodes(context.writer(), servers).write(Set.copyOf(outdated));
       }
       restartWithBrokers(servers, outdated, rollout);
     } else {

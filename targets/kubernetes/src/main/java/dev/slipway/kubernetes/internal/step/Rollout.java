@@ -56,6 +56,8 @@ public final class Rollout implements AutoCloseable {
                 context.target().providers(),
                 new FactsReader(context.target())::readDeployed)
             .or(() -> Optional.of(plan()).filter(planned -> difference.lacksState()));
+    deployed.ifPresent(context.target().admission()::include);
+    context.target().admission().include(plan());
     this.decommission = BrokerDecommission.of(difference, context);
     this.mesh = new MeshTransition(context);
   }
@@ -121,11 +123,11 @@ public final class Rollout implements AutoCloseable {
         .filter(running -> Difference.serves(running, isReady));
   }
 
-  /** Begins a step, if the Lease is still held. */
+  /** Begins a step, and writes the remaining ones into the Lease. */
   void begin(DeploymentStep step) {
     current = step;
     context.tracker().beginStep(step.kind());
-    lease.requireRecent(remaining());
+    lease.recordSteps(remaining());
     reportStep();
   }
 
@@ -141,11 +143,6 @@ public final class Rollout implements AutoCloseable {
               "step",
               "step " + begunSteps + " of " + total + ": " + String.join("; ", titles.get(index)));
     }
-  }
-
-  /** Checks that the Lease is still held, and writes the remaining steps into it. */
-  void requireLease() {
-    lease.requireHeld(remaining());
   }
 
   /** Returns the titles of the remaining steps. After a crash, the next deployment reports them. */

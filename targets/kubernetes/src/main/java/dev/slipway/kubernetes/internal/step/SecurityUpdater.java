@@ -31,7 +31,7 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,12 +66,12 @@ public final class SecurityUpdater {
       SecurityPlan plan,
       ProgressTracker tracker,
       UnaryOperator<CredentialStore> source) {
-    KubernetesClient client = target.client();
+    KubernetesWriter writer = target.writer();
     this.plan = plan;
     this.store =
         source.apply(
-            new CredentialStore(client, plan, credentials -> metrics(target, plan, credentials)));
-    this.sources = new CredentialSources(client, plan, store);
+            new CredentialStore(writer, plan, credentials -> metrics(target, plan, credentials)));
+    this.sources = new CredentialSources(writer, plan, store);
     this.annotations = new DeploymentAnnotations(target, plan.cluster());
     this.tracker = tracker;
   }

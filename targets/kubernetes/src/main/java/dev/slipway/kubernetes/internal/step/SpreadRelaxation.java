@@ -9,9 +9,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +51,9 @@ final class SpreadRelaxation {
           && pod.getSpec().getNodeName() == null
           && !VolumeSpread.hasVolume(
               name, rollout.difference().observed().all(PersistentVolumeClaim.class))) {
-        rollout.requireLease();
+
         rollout.context().tracker().report("restart", name + " is stopping");
-        rollout.context().client().resource(pod).delete();
+        rollout.context().writer().delete(pod);
         deleted.add(pod.getMetadata().getUid());
       }
     }
@@ -78,14 +75,11 @@ final class SpreadRelaxation {
                     applier.changes(List.of(set), ExistingObjects.of(List.of(there))).keySet())));
     // The required constraint stays if another field manager has applied it, too.
     context
-        .client()
-        .resource(set)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            Serialization.asJson(
-                Map.of(
-                    "spec",
-                    Map.of(
-                        "template", Map.of("spec", Map.of("topologySpreadConstraints", wanted))))));
+        .writer()
+        .merge(
+            set,
+            Map.of(
+                "spec",
+                Map.of("template", Map.of("spec", Map.of("topologySpreadConstraints", wanted)))));
   }
 }

@@ -35,6 +35,6 @@ final class UpdateLabels implements DeploymentStep {
                         "labels",
                         "the cluster's labels and annotations can't be set in place, since the account may not "
                             + permission));
-    patches.run(context.client(), context.requests());
+    patches.run(context.writer(), context.requests());
   }
 }

@@ -15,6 +15,9 @@ import dev.slipway.kubernetes.internal.session.TransientErrors;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -78,7 +81,7 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
       tried.getMetadata().setName(object.getMetadata().getName() + "-dry-run");
     }
     try {
-      target.client().resource(tried).dryRun().create();
+      target.writer().dryRun().create(tried);
       return Optional.empty();
     } catch (KubernetesClientException e) {
       if (TransientErrors.isTransient(e)) {
@@ -108,7 +111,7 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
         "pods, claims and Services have the label of the cluster; next, the takeover replaces the StatefulSets and then the pods");
     for (StatefulSet former : takeover.foreign().all(StatefulSet.class)) {
       if (ObjectEdits.deleteWithoutPods(
-          target.client(),
+          target.writer(),
           former,
           there -> !Ownership.isOf(takeover.plan().name(), there),
           tracker)) {
@@ -125,15 +128,16 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
     String namespace = former.getMetadata().getNamespace();
     for (int ordinal = 0; ordinal < former.getSpec().getReplicas(); ordinal++) {
       String pod = former.getMetadata().getName() + "-" + ordinal;
+      ObjectMeta named = new ObjectMetaBuilder().withNamespace(namespace).withName(pod).build();
       ObjectEdits.merge(
-          target
-              .client()
-              .persistentVolumeClaims()
-              .inNamespace(namespace)
-              .withName(PodNames.DATA_CLAIM + pod),
+          target.writer(),
+          new PersistentVolumeClaimBuilder()
+              .withMetadata(named.edit().withName(PodNames.DATA_CLAIM + pod).build())
+              .build(),
           Map.of("metadata", Map.of("labels", template.getLabels(), "annotations", annotations)));
       ObjectEdits.merge(
-          target.client().pods().inNamespace(namespace).withName(pod),
+          target.writer(),
+          new PodBuilder().withMetadata(named).build(),
           Map.of("metadata", Map.of("labels", Ownership.selector(takeover.plan().name()))));
     }
   }
@@ -188,7 +192,8 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
     } else {
       // Without the component, it would also select the controllers of a later migration.
       ObjectEdits.merge(
-          target.client().resource(service),
+          target.writer(),
+          service,
           Map.of(
               "spec",
               Map.of(
@@ -206,6 +211,6 @@ record Adoption(TargetContext target, TakeoverPlan takeover, ProgressTracker tra
     if (!spec.isEmpty()) {
       patch.put("spec", spec);
     }
-    ObjectEdits.merge(target.client().resource(object), patch);
+    ObjectEdits.merge(target.writer(), object, patch);
   }
 }

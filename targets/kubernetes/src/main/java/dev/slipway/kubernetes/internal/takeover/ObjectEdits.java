@@ -3,18 +3,15 @@ package dev.slipway.kubernetes.internal.takeover;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
@@ -32,14 +29,9 @@ public final class ObjectEdits {
   private ObjectEdits() {}
 
   /** Sends a JSON merge patch, in which null removes a field. A missing object is left missing. */
-  public static void merge(Resource<?> object, Map<String, ?> patch) {
+  public static void merge(KubernetesWriter writer, HasMetadata object, Map<String, ?> patch) {
     try {
-      object.patch(
-          new PatchContext.Builder()
-              .withPatchType(PatchType.JSON_MERGE)
-              .withFieldManager(DeploymentAnnotations.FIELD_MANAGER)
-              .build(),
-          Serialization.asJson(patch));
+      writer.mergeUnrendered(object, patch);
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
         throw e;
@@ -61,12 +53,13 @@ public final class ObjectEdits {
    * @return whether there was one
    */
   static boolean deleteWithoutPods(
-      KubernetesClient client,
+      KubernetesWriter writer,
       StatefulSet named,
       Predicate<StatefulSet> which,
       ProgressTracker tracker) {
     Resource<StatefulSet> set =
-        client
+        writer
+            .client()
             .apps()
             .statefulSets()
             .inNamespace(named.getMetadata().getNamespace())
@@ -77,7 +70,7 @@ public final class ObjectEdits {
         || (!which.test(there) && there.getMetadata().getDeletionTimestamp() == null)) {
       return false;
     }
-    set.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+    writer.delete(there, DeletionPropagation.ORPHAN);
     try {
       set.waitUntilCondition(
           Objects::isNull, TimeLimit.millis(tracker.left()), TimeUnit.MILLISECONDS);

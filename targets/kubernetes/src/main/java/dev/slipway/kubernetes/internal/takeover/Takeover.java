@@ -19,13 +19,16 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /**
  * Takes over a cluster of another tool, rolls that back, or finishes it. The stored state lets any
@@ -114,17 +117,17 @@ public final class Takeover {
         state,
         "the takeover",
         tracker,
-        lease -> {
+        () -> {
           state.write(target);
           tracker.report("adopt", "saved the release's objects for a rollback");
           adoption.run();
         });
-    ClusterDeployer.deploy(takeover.plan().spec(), target).close();
+    ClusterDeployer.deploy(takeover.plan().spec(), target.newCall()).close();
     runWithLease(
         state,
         "the takeover",
         tracker,
-        lease -> {
+        () -> {
           // Another caller may have rolled it back since the deployment.
           if (current().filter(now -> now.phase() == TakeoverState.Phase.REPLACING).isPresent()) {
             state.in(TakeoverState.Phase.REPLACED).write(target);
@@ -141,14 +144,9 @@ public final class Takeover {
         state,
         purpose,
         tracker,
-        lease -> {
+        () -> {
           state.write(target);
-          new TakeoverRollback(
-                  target,
-                  state,
-                  tracker,
-                  () -> lease.requireHeld(List.of("the rollback of the takeover")))
-              .run();
+          new TakeoverRollback(target, state, tracker).run();
           state.delete(target);
         });
   }
@@ -158,7 +156,7 @@ public final class Takeover {
    *
    * @param detach the work that keeps the other tool from changing the cluster
    */
-  public <T> T finish(Supplier<T> detach) {
+  public <T> T finish(Function<KubernetesWriter, T> detach) {
     TakeoverState state = stored.orElseThrow().in(TakeoverState.Phase.FINISHING);
     ProgressTracker tracker = target.begin();
     ClusterSpec deployed =
@@ -171,24 +169,29 @@ public final class Takeover {
                             + state.cluster()
                             + "': the takeover can't be finished, because the stored specification is missing."
                             + "\n  fix: call takeOver(...) again, or rollBack()"));
-    runWithLease(state, "the end of the takeover", tracker, lease -> state.write(target));
-    T result = detach.get();
-    tracker.report("finish", "the cluster is detached from the Helm release");
-    // A repeated deployment has recorded the features of the new version, which Kafka doesn't use
-    // yet.
-    runWithRetries(
+    String purpose = "the end of the takeover";
+    AtomicReference<T> result = new AtomicReference<>();
+    runWithLease(
+        state,
+        purpose,
         tracker,
-        () ->
-            new DeploymentAnnotations(target, Planner.adopt(deployed, foreign.facts()))
-                .write(DeploymentAnnotations.AnnotationKey.FEATURES, Set.of()));
+        () -> {
+          state.write(target);
+          result.set(detach.apply(target.writer()));
+          tracker.report("finish", "the cluster is detached from the Helm release");
+          // A repeated deployment has recorded the features of the new version, which Kafka doesn't
+          // use yet.
+          new DeploymentAnnotations(target, Planner.adopt(deployed, foreign.facts()))
+              .write(DeploymentAnnotations.AnnotationKey.FEATURES, Set.of());
+        });
     ClusterDeployer.deploy(
             state.holdsProtocol()
                 ? MigrationCopies.withoutSetting(deployed, BrokerProtocol.SETTING)
                 : deployed,
             TargetContext.of(options, target.cluster()))
         .close();
-    runWithRetries(target.begin(), () -> state.delete(target));
-    return result;
+    runWithLease(state, purpose, target.begin(), () -> state.delete(target));
+    return Objects.requireNonNull(result.get());
   }
 
   private Optional<TakeoverState> current() {
@@ -196,7 +199,7 @@ public final class Takeover {
   }
 
   private void runWithLease(
-      TakeoverState state, String purpose, ProgressTracker tracker, Consumer<ClusterLease> work) {
+      TakeoverState state, String purpose, ProgressTracker tracker, Runnable work) {
     try (ClusterLease lease =
         target.lease(
             Planner.adopt(
@@ -213,16 +216,13 @@ public final class Takeover {
                 + "': finish() has begun, so the takeover can no longer be repeated or rolled back; nothing was changed"
                 + "\n  fix: call finish() again");
       }
-      runWithRetries(tracker, () -> work.accept(lease));
+      target.admission().accept(Acceptance.deleting(object -> !Acceptance.holdsData(object)));
+      RetryLoop.of(
+          tracker,
+          () -> {
+            work.run();
+            return true;
+          });
     }
-  }
-
-  private static void runWithRetries(ProgressTracker tracker, Runnable work) {
-    RetryLoop.of(
-        tracker,
-        () -> {
-          work.run();
-          return true;
-        });
   }
 }

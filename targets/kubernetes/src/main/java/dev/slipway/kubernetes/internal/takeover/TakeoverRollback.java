@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -23,20 +24,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Returns a cluster to the tool that has created it. Each step can be repeated. */
-record TakeoverRollback(
-    TargetContext target, TakeoverState state, ProgressTracker tracker, Runnable leaseCheck) {
+record TakeoverRollback(TargetContext target, TakeoverState state, ProgressTracker tracker) {
   void run() {
-    KubernetesClient client = target.client();
+    KubernetesWriter writer = target.writer();
     List<StatefulSet> sets = state.foreign().all(StatefulSet.class);
     sets.forEach(this::restoreWithoutRestart);
     restartPods();
-    leaseCheck.run();
+
     for (StatefulSet set : sets) {
       // A rolling update of Kubernetes finds no pod to replace now.
       ObjectEdits.merge(
-          client.resource(set),
-          Map.of("spec", Map.of("updateStrategy", set.getSpec().getUpdateStrategy())));
-      FieldManagers.restore(client, set);
+          writer, set, Map.of("spec", Map.of("updateStrategy", set.getSpec().getUpdateStrategy())));
+      FieldManagers.restore(writer, set);
     }
     state.foreign().objects().stream()
         .filter(object -> !(object instanceof StatefulSet))
@@ -50,10 +49,11 @@ record TakeoverRollback(
   private void restoreWithoutRestart(StatefulSet set) {
     KubernetesClient client = target.client();
     ObjectEdits.deleteWithoutPods(
-        client, set, there -> Ownership.isOf(state.cluster(), there), tracker);
+        target.writer(), set, there -> Ownership.isOf(state.cluster(), there), tracker);
     if (client.resource(set).get() == null) {
-      client
-          .resource(
+      target
+          .writer()
+          .create(
               asNew(set)
                   .edit()
                   .withStatus(null)
@@ -62,8 +62,7 @@ record TakeoverRollback(
                   .withType("OnDelete")
                   .endUpdateStrategy()
                   .endSpec()
-                  .build())
-          .create();
+                  .build());
       tracker.report("rollback", Ownership.named(set) + " is restored");
     }
   }
@@ -90,8 +89,7 @@ record TakeoverRollback(
               ClusterPlan plan = Planner.adopt(deployed, state.foreign().facts());
               try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
                 plan.workloads()
-                    .forEach(
-                        new RollbackRestart(target.client(), access, tracker, leaseCheck)::run);
+                    .forEach(new RollbackRestart(target.writer(), access, tracker)::run);
               }
             });
   }
@@ -100,15 +98,20 @@ record TakeoverRollback(
     KubernetesClient client = target.client();
     HasMetadata live = client.resource(before).get();
     if (live == null) {
-      client.resource(asNew(before)).create();
+      target.writer().create(asNew(before));
     } else if (live.getMetadata().getManagedFields().stream()
             .anyMatch(entry -> entry.getManager().startsWith(Ownership.FIELD_MANAGER))
         || !managers(live).containsAll(managers(before))) {
-      client.resource(asNew(before)).update();
+      target.writer().update(withVersionOf(live, asNew(before)));
     } else {
       return;
     }
-    FieldManagers.restore(client, before);
+    FieldManagers.restore(target.writer(), before);
+  }
+
+  private static HasMetadata withVersionOf(HasMetadata live, HasMetadata copy) {
+    copy.getMetadata().setResourceVersion(live.getMetadata().getResourceVersion());
+    return copy;
   }
 
   private static List<String> managers(HasMetadata object) {
@@ -129,14 +132,13 @@ record TakeoverRollback(
               state.cluster(),
               List.of(namespaces.zookeeper(), namespaces.kafka()));
     }
-    own.light()
-        .filter(object -> !Ownership.isCopy(object))
-        .forEach(object -> target.client().resource(object).delete());
+    own.light().filter(object -> !Ownership.isCopy(object)).forEach(target.writer()::delete);
     Stream.concat(own.all(Pod.class), own.all(PersistentVolumeClaim.class))
         .forEach(
             object ->
                 ObjectEdits.merge(
-                    target.client().resource(object),
+                    target.writer(),
+                    object,
                     Map.of(
                         "metadata",
                         Map.of(

@@ -162,18 +162,10 @@ public record TakeoverState(
   }
 
   void write(TargetContext target) {
-    objects(target)
-        .forEach(
-            object ->
-                target
-                    .client()
-                    .resource(object)
-                    .fieldManager(Ownership.FIELD_MANAGER)
-                    .forceConflicts()
-                    .serverSideApply());
+    objects(target).forEach(object -> target.writer().apply(object, true));
   }
 
   void delete(TargetContext target) {
-    objects(target).forEach(object -> target.client().resource(object).delete());
+    objects(target).forEach(target.writer()::delete);
   }
 }

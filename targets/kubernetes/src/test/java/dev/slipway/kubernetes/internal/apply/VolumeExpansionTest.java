@@ -12,6 +12,8 @@ import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.TestWriters;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.testing.ApiServerExtension;
@@ -62,7 +64,8 @@ class VolumeExpansionTest {
     try (RequestExecutor requests = new RequestExecutor()) {
       ProgressTracker tracker =
           new ProgressTracker(ClusterRef.NONE, Deadline.exact(LIMIT), progress -> {});
-      Applier applier = new Applier(client, requests, tracker, false);
+      KubernetesWriter writer = TestWriters.in(client, "growing");
+      Applier applier = new Applier(writer, requests, tracker, false);
       ServerVersion version = ServerVersion.of(client.getKubernetesVersion().getGitVersion());
       Manifests larger = KubernetesTarget.of(client).manifests(spec("2Gi", "2"));
       VolumeExpansion expansion =
@@ -70,7 +73,7 @@ class VolumeExpansionTest {
               larger.objects(StatefulSet.class),
               ExistingObjects.read(client, requests, version, "growing", List.of("growing")));
       CompletableFuture<Void> run =
-          CompletableFuture.runAsync(() -> expansion.run(client, applier, tracker));
+          CompletableFuture.runAsync(() -> expansion.run(writer, applier, tracker));
       ApiServerExtension.finishDeletion(statefulSet());
       run.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 

@@ -15,6 +15,7 @@ import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.write.TestWriters;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -89,7 +90,7 @@ class DryRunTest {
 
   private Applier applier() {
     return new Applier(
-        server.client(),
+        TestWriters.in(server.client(), "there"),
         requests,
         new ProgressTracker(
             ClusterRef.NONE, Deadline.exact(Duration.ofSeconds(20)), progress -> {}),

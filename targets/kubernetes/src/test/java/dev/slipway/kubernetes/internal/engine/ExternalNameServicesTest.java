@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.write.TestWriters;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -111,7 +112,7 @@ class ExternalNameServicesTest {
   void reportsMissingClientNamespace() {
     Applier applier =
         new Applier(
-            API.client(),
+            TestWriters.in(API.client(), "default"),
             requests,
             new ProgressTracker(
                 ClusterRef.NONE, Deadline.exact(Duration.ofSeconds(20)), progress -> {}),

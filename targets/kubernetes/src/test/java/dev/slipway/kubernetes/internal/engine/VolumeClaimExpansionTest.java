@@ -14,6 +14,8 @@ import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TransientErrors;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.TestWriters;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -82,7 +84,7 @@ class VolumeClaimExpansionTest {
   }
 
   private void dryRun() {
-    EXPANSION.dryRun("orders", server.client());
+    EXPANSION.dryRun("orders", TestWriters.in(server.client(), "orders"));
   }
 
   @Test
@@ -96,7 +98,8 @@ class VolumeClaimExpansionTest {
       ProgressTracker tracker =
           new ProgressTracker(
               ClusterRef.NONE, Deadline.exact(Duration.ofSeconds(30)), progress -> {});
-      EXPANSION.run(client, new Applier(client, threads, tracker, false), tracker);
+      KubernetesWriter writer = TestWriters.in(client, "orders");
+      EXPANSION.run(writer, new Applier(writer, threads, tracker, false), tracker);
     }
 
     String claim = "PATCH /api/v1/namespaces/orders/persistentvolumeclaims/data-orders-broker-0";

@@ -8,6 +8,7 @@ import dev.slipway.core.internal.time.Clock;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Duration;
@@ -30,7 +31,13 @@ class ClusterLeaseTest {
 
   private static ClusterLease lease(String cluster, String purpose) {
     return new ClusterLease(
-        API.client(), cluster, "default", purpose, new LeaseRenewals(), Clock.system());
+        API.client(),
+        new WriteAdmission(cluster, "default"),
+        cluster,
+        "default",
+        purpose,
+        new LeaseRenewals(),
+        Clock.system());
   }
 
   private static ProgressTracker shortTracker() {
@@ -71,7 +78,7 @@ class ClusterLeaseTest {
 
       next.takeInTurn(longTracker());
 
-      next.requireHeld(List.of());
+      next.requireRecent();
     }
   }
 
@@ -159,10 +166,13 @@ class ClusterLeaseTest {
   void failsAfterLosingLease() {
     try (ClusterLease one = lease("lost", "deploy")) {
       assertThat(one.take(shortTracker())).isTrue();
-      one.requireHeld(List.of());
+      one.requireRecent();
       API.client().leases().inNamespace("default").withName("lost-slipway").delete();
 
-      assertThatThrownBy(() -> one.requireHeld(List.of()))
+      one.recordSteps(List.of("apply objects"));
+
+      assertThatThrownBy(() -> one.take(shortTracker())).isInstanceOf(ApplyException.class);
+      assertThatThrownBy(one::requireRecent)
           .isInstanceOf(ApplyException.class)
           .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE))
           .hasMessageContaining("lost");
@@ -189,8 +199,8 @@ class ClusterLeaseTest {
                       .endSpec()
                       .build());
 
-      one.requireHeld(List.of("apply objects"));
-      one.requireHeld(List.of("apply objects"));
+      one.recordSteps(List.of("apply objects"));
+      one.recordSteps(List.of("apply objects"));
 
       assertThat(steps("answer")).isEqualTo("apply objects");
     }
@@ -200,7 +210,7 @@ class ClusterLeaseTest {
   void reportsRemainingStepsAfterCrash() {
     try (ClusterLease killed = lease("killed", "deploy")) {
       assertThat(killed.take(shortTracker())).isTrue();
-      killed.requireHeld(List.of("apply objects", "restart brokers"));
+      killed.recordSteps(List.of("apply objects", "restart brokers"));
 
       API.client()
           .leases()
@@ -223,9 +233,10 @@ class ClusterLeaseTest {
           .endsWith(
               "an interrupted change did not complete these steps: apply objects; restart brokers");
       assertThat(steps("killed")).isEqualTo("apply objects; restart brokers");
-      next.requireHeld(List.of("restart brokers"));
+      next.recordSteps(List.of("restart brokers"));
       assertThat(steps("killed")).isEqualTo("restart brokers");
-      assertThatThrownBy(() -> killed.requireHeld(List.of()))
+      killed.recordSteps(List.of());
+      assertThatThrownBy(killed::requireRecent)
           .isInstanceOf(ApplyException.class)
           .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE));
       next.close();

@@ -25,11 +25,13 @@ import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.Namespace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,8 +73,8 @@ public final class Deployer implements AutoCloseable {
     this.spec = spec;
     this.names = Names.of(spec);
     this.tracker = target.begin();
-    this.client = ResourceClient.of(target.client(), names);
-    this.namespaces = new Namespaces(target.client(), spec);
+    this.client = ResourceClient.of(target.writer(), names);
+    this.namespaces = new Namespaces(target.writer(), spec);
     this.offline = StrimziPlanner.plan(spec, client.api(), Optional.empty(), Optional.empty());
     StoredSpec.requireNoCopy(client, target.providers().json());
   }
@@ -158,6 +160,7 @@ public final class Deployer implements AutoCloseable {
             lease.takeInTurn(tracker);
             return lease;
           });
+      target.admission().accept(Acceptance.ofSpecification());
       ResourceDifference difference;
       Resource state =
           new ResourceRenderer(spec, offline, client.api())
@@ -169,13 +172,14 @@ public final class Deployer implements AutoCloseable {
         requireOperator(difference);
       } catch (ProvisioningException e) {
         if (isOwnNamespace) {
+          target.admission().accept(Acceptance.deleting(Namespace.class::isInstance));
           namespaces.deleteIfUnused(client);
         }
         throw e;
       }
       RunningKafka running = new RunningKafka(target, client.api(), difference, tracker);
       running.prepare(true);
-      lease.requireHeld(List.of("apply the resources", "apply topics"));
+      lease.recordSteps(List.of("apply the resources", "apply topics"));
       tracker.beginStep(Step.Kind.OPERATOR);
       client.apply(state, true, false);
       change(difference, running, lease);
@@ -278,7 +282,7 @@ public final class Deployer implements AutoCloseable {
     running.unregisterRemovedBrokers();
 
     // Topics come last, since they may need the new brokers.
-    lease.requireHeld(List.of("apply topics"));
+    lease.recordSteps(List.of("apply topics"));
     tracker.beginStep(Step.Kind.TOPICS);
     running.requireSpecifiedTopicSettings();
     entities.addAll(apply(difference, Kind.TOPIC));

@@ -3,11 +3,11 @@ package dev.slipway.strimzi.internal.deploying;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.strimzi.internal.resource.Kind;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * Creates and deletes the namespace of a cluster, unless the specification calls it an existing
  * one.
  */
-public record Namespaces(KubernetesClient client, ClusterSpec spec) {
+public record Namespaces(KubernetesWriter writer, ClusterSpec spec) {
   /** The annotation with the cluster for which a namespace was created. */
   private static final String CREATED_FOR = "slipway.dev/strimzi-cluster";
 
@@ -38,7 +38,7 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
     String name = spec.namespaces().kafka();
     return ResourceClient.request(
         "get Namespace " + name,
-        () -> Optional.ofNullable(client.namespaces().withName(name).get()));
+        () -> Optional.ofNullable(writer.client().namespaces().withName(name).get()));
   }
 
   boolean isMissing() {
@@ -60,7 +60,11 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
     long limit = tracker.left().toMillis() + 1;
     ResourceClient.request(
         "wait for the deletion of Namespace " + spec.namespaces().kafka(),
-        () -> client.resource(namespace).waitUntilCondition(isGone, limit, TimeUnit.MILLISECONDS));
+        () ->
+            writer
+                .client()
+                .resource(namespace)
+                .waitUntilCondition(isGone, limit, TimeUnit.MILLISECONDS));
   }
 
   /** Creates the namespace if it is missing, and returns whether it was. */
@@ -70,7 +74,7 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
             "create Namespace " + spec.namespaces().kafka(),
             () -> {
               try {
-                client.resource(render(spec)).create();
+                writer.create(render(spec));
                 return true;
               } catch (KubernetesClientException e) {
                 if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
@@ -81,22 +85,30 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
             });
   }
 
+  /** Returns the namespace if it was created for the cluster, and isn't being deleted. */
+  Optional<Namespace> findCreated() {
+    return (spec.namespaces().existing() ? Optional.<Namespace>empty() : get())
+        .filter(
+            namespace ->
+                !namespace.isMarkedForDeletion()
+                    && spec.name()
+                        .equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR)));
+  }
+
   /**
    * Deletes the namespace if it was created for the cluster, and has no claims, workloads or other
    * clusters.
    */
   void deleteIfUnused(ResourceClient resources) {
     String name = spec.namespaces().kafka();
-    Namespace namespace = spec.namespaces().existing() ? null : get().orElse(null);
-    if (namespace == null
-        || !spec.name().equals(namespace.getMetadata().getAnnotations().get(CREATED_FOR))
-        || !resources.list(Kind.KAFKA).isEmpty()) {
+    Namespace namespace = findCreated().orElse(null);
+    if (namespace == null || !resources.list(Kind.KAFKA).isEmpty()) {
       return;
     }
     // The garbage collector may not have deleted the operator's Deployments yet.
     NamespaceContents contents =
         new NamespaceContents(
-            client,
+            writer.client(),
             object ->
                 object.getKind().equals("Deployment")
                     && spec.name()
@@ -104,7 +116,7 @@ public record Namespaces(KubernetesClient client, ClusterSpec spec) {
     if (ResourceClient.request(
             "list the objects of Namespace " + name, () -> contents.ofOthers(name))
         .isEmpty()) {
-      ResourceClient.request("delete Namespace " + name, () -> client.resource(namespace).delete());
+      ResourceClient.request("delete Namespace " + name, () -> writer.delete(namespace));
     }
   }
 }

@@ -6,9 +6,8 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
-import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
-import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
@@ -21,16 +20,16 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the resources of one namespace. */
-public record ResourceClient(KubernetesClient client, ApiVersion api, Names names) {
+public record ResourceClient(KubernetesWriter writer, ApiVersion api, Names names) {
   static final long PAGE = 500;
 
   static final String INSTALL =
@@ -42,14 +41,15 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
    *
    * @throws ApplyException if it has none
    */
-  public static ResourceClient of(KubernetesClient client, Names names) {
+  public static ResourceClient of(KubernetesWriter writer, Names names) {
+    KubernetesClient client = writer.client();
     APIGroup group =
         request("discover " + ApiVersion.GROUP, () -> client.getApiGroup(ApiVersion.GROUP));
     for (ApiVersion api : ApiVersion.values()) {
       if (group != null
           && group.getVersions().stream()
               .anyMatch(served -> api.version().equals(served.getVersion()))) {
-        return new ResourceClient(client, api, names);
+        return new ResourceClient(writer, api, names);
       }
     }
     throw new ApplyException(
@@ -61,6 +61,11 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
             + ApiVersion.GROUP
             + " in version v1 or v1beta2; nothing was changed\n  fix: "
             + INSTALL);
+  }
+
+  /** Returns the client, for reading. */
+  public KubernetesClient client() {
+    return writer.client();
   }
 
   /** Sends a request, and translates a refusal by the API server. */
@@ -78,11 +83,11 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
           GenericKubernetesResourceList,
           io.fabric8.kubernetes.client.dsl.Resource<GenericKubernetesResource>>
       objects(Kind kind) {
-    return client.genericKubernetesResources(kind.definition(api)).inNamespace(names.namespace());
+    return client().genericKubernetesResources(kind.definition(api)).inNamespace(names.namespace());
   }
 
   Resource resource(Kind kind, GenericKubernetesResource object) {
-    ObjectNode json = (ObjectNode) JsonTrees.of(object, client.getKubernetesSerialization());
+    ObjectNode json = (ObjectNode) JsonTrees.of(object, client().getKubernetesSerialization());
     json.withObject("/metadata").remove("managedFields");
     return new Resource(kind, json);
   }
@@ -111,7 +116,7 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
     return request(
         "list pods",
         () ->
-            client
+            client()
                 .pods()
                 .inNamespace(names.namespace())
                 .withLabels(names.selector())
@@ -123,7 +128,7 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
     return request(
         "list claims",
         () ->
-            client
+            client()
                 .persistentVolumeClaims()
                 .inNamespace(names.namespace())
                 .withLabels(labels)
@@ -133,77 +138,61 @@ public record ResourceClient(KubernetesClient client, ApiVersion api, Names name
 
   /** Applies an object on the server side. Unknown fields are refused. */
   Resource apply(Resource resource, boolean force, boolean isDryRun) {
-    PatchContext context =
-        new PatchContext.Builder()
-            .withPatchType(PatchType.SERVER_SIDE_APPLY)
-            .withFieldManager(Ownership.FIELD_MANAGER)
-            .withFieldValidation("Strict")
-            .withForce(force)
-            .withDryRun(isDryRun ? List.of("All") : List.of())
-            .build();
-    GenericKubernetesResource object =
-        JsonTrees.toResource(resource.json(), client.getKubernetesSerialization());
+    KubernetesWriter ofKind = writer(resource);
     return resource(
         resource.kind(),
         request(
-            "apply " + resource, () -> objects(resource.kind()).resource(object).patch(context)));
+            "apply " + resource,
+            () -> (isDryRun ? ofKind.dryRun() : ofKind).applyStrictly(object(resource), force)));
+  }
+
+  private KubernetesWriter writer(Resource resource) {
+    return writer.of(resource.kind().definition(api));
+  }
+
+  private GenericKubernetesResource object(Resource resource) {
+    return JsonTrees.toResource(resource.json(), client().getKubernetesSerialization());
+  }
+
+  private void mergeMetadata(Resource resource, Map<String, ?> metadata) {
+    request(
+        "patch " + resource,
+        () -> writer(resource).merge(object(resource), Map.of("metadata", metadata)));
   }
 
   /** Pauses or resumes the reconciliation of a cluster, without changing its other fields. */
   void setPaused(Resource kafka, boolean isPaused) {
-    ObjectNode patch = Json.object().node();
-    String value = isPaused ? "true" : null;
-    patch
-        .withObject("/metadata/annotations")
-        .put(Resource.PAUSE, value)
-        .put(Resource.OWN_PAUSE, value);
-    request(
-        "patch " + kafka,
-        () ->
-            objects(kafka.kind())
-                .withName(kafka.name())
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+    Map<String, @Nullable String> annotations = new HashMap<>();
+    annotations.put(Resource.PAUSE, isPaused ? "true" : null);
+    annotations.put(Resource.OWN_PAUSE, isPaused ? "true" : null);
+    mergeMetadata(kafka, Map.of("annotations", annotations));
   }
 
   /** Sets the id with which the operator formats and starts the nodes. */
   void setClusterId(Resource pool, String id) {
     request(
         "patch the status of " + pool,
-        () ->
-            objects(pool.kind())
-                .withName(pool.name())
-                .subresource("status")
-                .patch(
-                    PatchContext.of(PatchType.JSON_MERGE),
-                    Json.object("status", Json.object("clusterId", id)).toString()));
+        () -> writer(pool).mergeStatus(object(pool), Map.of("clusterId", id)));
   }
 
   /** Removes the finalizer of the topic operator, and returns the resource. */
   Resource removeFinalizer(Resource topic) {
-    List<JsonNode> finalizers = topic.json().at("/metadata/finalizers").valueStream().toList();
-    ObjectNode patch = Json.object().node();
-    patch
-        .withObject("/metadata")
-        .putArray("finalizers")
-        .addAll(
-            finalizers.stream()
-                .filter(name -> !name.asText().equals("strimzi.io/topic-operator"))
-                .toList());
+    List<String> finalizers =
+        topic.json().at("/metadata/finalizers").valueStream().map(JsonNode::asText).toList();
     if (!finalizers.isEmpty()) {
-      request(
-          "patch " + topic,
-          () ->
-              objects(topic.kind())
-                  .withName(topic.name())
-                  .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+      mergeMetadata(
+          topic,
+          Map.of(
+              "finalizers",
+              finalizers.stream()
+                  .filter(name -> !name.equals("strimzi.io/topic-operator"))
+                  .toList()));
     }
     return topic;
   }
 
   /** Deletes an object, and returns whether it existed. */
   boolean delete(Resource resource) {
-    return !request(
-            "delete " + resource, () -> objects(resource.kind()).withName(resource.name()).delete())
-        .isEmpty();
+    return request("delete " + resource, () -> writer(resource).delete(object(resource)));
   }
 }

@@ -10,12 +10,16 @@ import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,45 +29,61 @@ public record ResourceDeletion(TargetContext target, ClusterPlan plan, boolean w
   private static final String PURPOSE = "a deletion";
 
   public void run() {
-    ResourceClient client = ResourceClient.of(target.client(), Names.of(plan.spec()));
+    ResourceClient client = ResourceClient.of(target.writer(), Names.of(plan.spec()));
+    Namespaces namespaces = new Namespaces(target.writer(), plan.spec());
     ProgressTracker tracker = target.begin();
     Observed before = Observed.read(client);
     Optional<Resource> state = client.get(Kind.SECRET, client.names().state());
-    boolean hasWork = state.isPresent() || (withVolumes && !before.claimsOf(plan).isEmpty());
-    if (hasWork && before.kafka().stream().allMatch(kafka -> kafka.isManagedFor(plan.name()))) {
-      try (ClusterLease lease = target.lease(plan, PURPOSE);
-          RequestExecutor requests = new RequestExecutor()) {
-        lease.takeInTurn(tracker);
-        lease.requireHeld(List.of(PURPOSE));
-        Observed observed = Observed.read(client);
-        Findings.requireNone(
-            FailureCode.NOT_OWNED,
-            client.names().context()
-                + "The cluster can't be deleted, since it has node pools that Slipway didn't create",
-            observed.of(Kind.POOL).stream()
-                .filter(pool -> !pool.isManagedFor(plan.name()))
-                .toList(),
-            "if you can afford to lose the data of their nodes, delete these pools first");
-        stopPods(client, observed, tracker);
-        requests.atOnce(
-            Stream.of(Kind.TOPIC, Kind.USER, Kind.CONFIG_MAP)
-                .flatMap(kind -> observed.of(kind).stream())
-                .<Supplier<Boolean>>map(resource -> () -> remove(client, resource))
-                .toList());
-        if (withVolumes && !observed.claimsOf(plan).isEmpty()) {
-          ResourceClient.request(
-              "delete claims",
-              () ->
-                  target
-                      .client()
-                      .resourceList(observed.claimsOf(plan))
-                      .withTimeoutInMillis(Math.max(1, tracker.left().toMillis()))
-                      .delete());
-        }
+    boolean hasResources =
+        (state.isPresent() || (withVolumes && !before.claimsOf(plan).isEmpty()))
+            && before.kafka().stream().allMatch(kafka -> kafka.isManagedFor(plan.name()));
+    if (!hasResources && namespaces.findCreated().isEmpty()) {
+      return;
+    }
+    try (ClusterLease lease = target.lease(plan, PURPOSE)) {
+      lease.keep(List.of(PURPOSE));
+      lease.takeInTurn(tracker);
+      target
+          .admission()
+          .accept(
+              Acceptance.deleting(
+                  object -> withVolumes || !(object instanceof PersistentVolumeClaim)));
+      if (hasResources) {
+        deleteResources(client, tracker);
         state.ifPresent(client::delete);
       }
+      namespaces.deleteIfUnused(client);
     }
-    new Namespaces(target.client(), plan.spec()).deleteIfUnused(client);
+  }
+
+  private void deleteResources(ResourceClient client, ProgressTracker tracker) {
+    Observed observed = Observed.read(client);
+    Findings.requireNone(
+        FailureCode.NOT_OWNED,
+        client.names().context()
+            + "The cluster can't be deleted, since it has node pools that Slipway didn't create",
+        observed.of(Kind.POOL).stream().filter(pool -> !pool.isManagedFor(plan.name())).toList(),
+        "if you can afford to lose the data of their nodes, delete these pools first");
+    stopPods(client, observed, tracker);
+    try (RequestExecutor requests = new RequestExecutor()) {
+      requests.atOnce(
+          Stream.of(Kind.TOPIC, Kind.USER, Kind.CONFIG_MAP)
+              .flatMap(kind -> observed.of(kind).stream())
+              .<Supplier<Boolean>>map(resource -> () -> remove(client, resource))
+              .toList());
+    }
+    if (withVolumes && !observed.claimsOf(plan).isEmpty()) {
+      ResourceClient.request(
+          "delete claims",
+          () -> {
+            observed.claimsOf(plan).forEach(target.writer()::delete);
+            return target
+                .client()
+                .resourceList(observed.claimsOf(plan))
+                .waitUntilCondition(
+                    Objects::isNull, Math.max(1, tracker.left().toMillis()), TimeUnit.MILLISECONDS);
+          });
+    }
   }
 
   /**

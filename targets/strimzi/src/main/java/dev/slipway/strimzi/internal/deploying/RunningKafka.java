@@ -84,7 +84,7 @@ record RunningKafka(
   }
 
   private void drain(StrimziAccess brokers, boolean moves) {
-    try (ClusterAdmin admin = brokers.admin(target.admins())) {
+    try (ClusterAdmin admin = brokers.admin(target)) {
       BrokerDrain drain = new BrokerDrain(difference.plan(), difference.leavingBrokers(), Set.of());
       drain.check(admin.replicas(), admin.replicas().partitions());
       if (moves) {
@@ -144,7 +144,7 @@ record RunningKafka(
       connect(
           difference.plan(),
           brokers -> {
-            try (ClusterAdmin admin = brokers.admin(target.admins())) {
+            try (ClusterAdmin admin = brokers.admin(target)) {
               removed.forEach(admin.replicas()::forget);
             } catch (IllegalStateException | IllegalArgumentException e) {
               tracker.report(

@@ -64,7 +64,7 @@ public record StatusReader(TargetContext target, ClusterPlan plan) {
   }
 
   private Map<String, Pod> pods() {
-    return ResourceClient.of(target.client(), Names.of(plan.spec())).pods().stream()
+    return ResourceClient.of(target.writer(), Names.of(plan.spec())).pods().stream()
         .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), pod -> pod));
   }
 

@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.internal.access.ForwardedPorts;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.forward.PortsInUseException;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.strimzi.internal.resource.Names;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -60,8 +61,8 @@ public final class StrimziAccess implements Access, AutoCloseable {
     return endpoint(plan.interBrokerListener());
   }
 
-  ClusterAdmin admin(ClusterAdmin.Factory admins) {
-    return admins.open(interBrokerEndpoint(), forwarded::lastError);
+  ClusterAdmin admin(TargetContext call) {
+    return call.admission().admin(call.admins().open(interBrokerEndpoint(), forwarded::lastError));
   }
 
   /** Returns the addresses at which this JVM reaches a listener. */

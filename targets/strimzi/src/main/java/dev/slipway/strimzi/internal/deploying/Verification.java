@@ -48,7 +48,7 @@ public record Verification(TargetContext target, ClusterPlan plan, StrimziAccess
 
   private ProbeResult operator() {
     Stopwatch time = Stopwatch.start();
-    ResourceClient client = ResourceClient.of(target.client(), Names.of(plan.spec()));
+    ResourceClient client = ResourceClient.of(target.writer(), Names.of(plan.spec()));
     Set<String> ready =
         client.pods().stream()
             .filter(PodHealth::isReady)

@@ -92,7 +92,9 @@ class ReplayApiServerTest {
   private static void acceptsEveryOption(ClusterSpec example, ApiVersion api) {
     ClusterSpec spec =
         example.toBuilder().namespaces(NamespacesSpec.existing("default", "default")).build();
-    ResourceClient client = ResourceClient.of(SERVER.client(), Names.of(spec));
+    ResourceClient client =
+        ResourceClient.of(
+            TestWriters.in(SERVER.client(), spec.namespaces().kafka()), Names.of(spec));
     assertThat(client.api()).isEqualTo(api);
     for (Resource resource :
         new ResourceRenderer(
@@ -108,7 +110,8 @@ class ReplayApiServerTest {
   }
 
   private static ReplayedOperator operator(String name) {
-    return new ReplayedOperator(ResourceClient.of(SERVER.client(), new Names(name, name)));
+    return new ReplayedOperator(
+        ResourceClient.of(TestWriters.in(SERVER.client(), name), new Names(name, name)));
   }
 
   private static <T> CompletableFuture<T> begin(Supplier<T> work) {
@@ -167,7 +170,8 @@ class ReplayApiServerTest {
 
   @Test
   void keepsNamespaceWithWorkloadThatHasNoPods() {
-    Namespaces namespaces = new Namespaces(SERVER.client(), spec("used", kafka -> {}));
+    Namespaces namespaces =
+        new Namespaces(TestWriters.in(SERVER.client(), "used"), spec("used", kafka -> {}));
     namespaces.create();
     SERVER
         .client()

@@ -1,0 +1,9 @@
+/** The requests that change Kafka, as data, and their admission. */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.kubernetes.*", "dev.slipway.strimzi.*", "dev.slipway.verify.*"})
+@NullMarked
+package dev.slipway.core.internal.write;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,66 @@
+package dev.slipway.kubernetes.internal.write;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.risk.RiskRules;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the effects of a request to Kafka, by the rules that also rate a diff. */
+final class KafkaEffects {
+
+  private KafkaEffects() {}
+
+  static List<Effect> of(KafkaWrite write) {
+    return switch (write.kind()) {
+      case VALUES -> write.deltas().stream().flatMap(KafkaEffects::of).toList();
+      case FEATURES, UNCLEAN_ELECTION, ZNODES -> List.of(new Effect.Operation(write.kind()));
+      case ROLES -> List.of();
+    };
+  }
+
+  private static Stream<Effect> of(Delta delta) {
+    Effect.Value value = new Effect.Value(delta, risks(delta));
+    return value.deletesTopic()
+            || value.deletesAccess()
+            || (!value.risks().isEmpty() && !followsBrokers(delta))
+        ? Stream.of(value)
+        : Stream.empty();
+  }
+
+  /** Returns the risks of a change. A number that wasn't read is assumed to be the worst one. */
+  private static Set<RiskCode> risks(Delta delta) {
+    Optional<String> before = delta.before();
+    if (before.isEmpty() && delta.subject() instanceof Subject.Topic) {
+      before =
+          switch (delta.path()) {
+            case Subject.Topic.PARTITIONS -> Optional.of("0");
+            case Subject.Topic.REPLICAS -> Optional.of(String.valueOf(Short.MAX_VALUE));
+            default -> before;
+          };
+    }
+    return Set.copyOf(
+        RiskRules.of(
+                List.of(
+                    new Delta(
+                        delta.subject(), delta.path(), before, delta.after(), delta.reason())))
+            .keySet());
+  }
+
+  /**
+   * Checks for a change of the probe topic, or of the replicas of Kafka's internal topics. No
+   * specification has them: they follow from the number of brokers.
+   */
+  private static boolean followsBrokers(Delta delta) {
+    return delta.subject() instanceof Subject.Topic topic
+        && (topic.name().equals(ClusterPlan.PROBE_TOPIC)
+            || (PartitionReplicas.OF_KAFKA.containsKey(topic.name())
+                && Set.of(Subject.Topic.REPLICAS, "min.insync.replicas").contains(delta.path())));
+  }
+}

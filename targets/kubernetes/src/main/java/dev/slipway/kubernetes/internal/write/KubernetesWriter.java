@@ -1,0 +1,196 @@
+package dev.slipway.kubernetes.internal.write;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the requests that change Kubernetes, each after its {@linkplain WriteAdmission admission}.
+ * A dry run changes nothing, and needs none.
+ */
+public final class KubernetesWriter {
+
+  /** The field manager with which Slipway applies objects. */
+  public static final String FIELD_MANAGER = "slipway";
+
+  /** The field manager of the fields that no manifest has, so that a deployment keeps them. */
+  public static final String UNRENDERED_FIELD_MANAGER = FIELD_MANAGER + "-notes";
+
+  private final KubernetesClient client;
+  private final WriteAdmission admission;
+  private final @Nullable ResourceDefinitionContext definition;
+  private final boolean isDryRun;
+
+  public KubernetesWriter(KubernetesClient client, WriteAdmission admission) {
+    this(client, admission, null, false);
+  }
+
+  private KubernetesWriter(
+      KubernetesClient client,
+      WriteAdmission admission,
+      @Nullable ResourceDefinitionContext definition,
+      boolean isDryRun) {
+    this.client = client;
+    this.admission = admission;
+    this.definition = definition;
+    this.isDryRun = isDryRun;
+  }
+
+  /** Returns the client, for reading. */
+  public KubernetesClient client() {
+    return client;
+  }
+
+  public WriteAdmission admission() {
+    return admission;
+  }
+
+  /** Returns a writer for generic resources of one kind, which needs no discovery request. */
+  public KubernetesWriter of(ResourceDefinitionContext kind) {
+    return new KubernetesWriter(client, admission, kind, isDryRun);
+  }
+
+  /** Returns a writer whose requests the API server only validates. */
+  public KubernetesWriter dryRun() {
+    return new KubernetesWriter(client, admission, definition, true);
+  }
+
+  public <T extends HasMetadata> T create(T object) {
+    return admitted(object, List.of()).dryRun(isDryRun).create();
+  }
+
+  /** Replaces an object as a whole. */
+  public <T extends HasMetadata> T update(T object) {
+    return admitted(object, expansion(object)).dryRun(isDryRun).update();
+  }
+
+  /**
+   * Applies an object on the server side.
+   *
+   * @param force whether fields of other field managers are overwritten
+   */
+  public <T extends HasMetadata> T apply(T object, boolean force) {
+    var fields = admitted(object, expansion(object)).dryRun(isDryRun).fieldManager(FIELD_MANAGER);
+    return (force ? fields.forceConflicts() : fields).serverSideApply();
+  }
+
+  /** Applies an object like {@link #apply}. The API server refuses unknown fields. */
+  public <T extends HasMetadata> T applyStrictly(T object, boolean force) {
+    return admitted(object, expansion(object))
+        .patch(
+            context(PatchType.SERVER_SIDE_APPLY)
+                .withFieldManager(FIELD_MANAGER)
+                .withFieldValidation("Strict")
+                .withForce(force)
+                .build());
+  }
+
+  /** Sends a JSON merge patch, in which null removes a field. */
+  public <T extends HasMetadata> T merge(T object, Map<String, ?> patch) {
+    return merge(object, patch, context(PatchType.JSON_MERGE));
+  }
+
+  /** Sends a JSON merge patch for fields that no manifest has. */
+  public <T extends HasMetadata> T mergeUnrendered(T object, Map<String, ?> patch) {
+    return merge(
+        object, patch, context(PatchType.JSON_MERGE).withFieldManager(UNRENDERED_FIELD_MANAGER));
+  }
+
+  private <T extends HasMetadata> T merge(
+      T object, Map<String, ?> patch, PatchContext.Builder context) {
+    String json = client.getKubernetesSerialization().asJson(patch);
+    return admitted(object, patch.containsKey("spec") ? expansion(object) : List.of())
+        .patch(context.build(), json);
+  }
+
+  /** Sends a JSON merge patch for the fields of the status. */
+  public HasMetadata mergeStatus(HasMetadata object, Map<String, ?> status) {
+    String json = client.getKubernetesSerialization().asJson(Map.of("status", status));
+    return admitted(object, List.of())
+        .subresource("status")
+        .patch(context(PatchType.JSON_MERGE).build(), json);
+  }
+
+  /** Deletes an object, and returns whether it existed. */
+  public boolean delete(HasMetadata object) {
+    return !admittedForDeletion(object).dryRun(isDryRun).delete().isEmpty();
+  }
+
+  /** Deletes an object with a grace period. */
+  public void delete(HasMetadata object, long graceSeconds) {
+    admittedForDeletion(object).dryRun(isDryRun).withGracePeriod(graceSeconds).delete();
+  }
+
+  /** Deletes an object with a policy for the objects that it owns. */
+  public void delete(HasMetadata object, DeletionPropagation propagation) {
+    admittedForDeletion(object).dryRun(isDryRun).withPropagationPolicy(propagation).delete();
+  }
+
+  /** Creates the pod of a probe. It needs no Lease, since a verification changes no node. */
+  public Pod createProbe(Pod pod) {
+    admission.requireInScope(pod);
+    return resource(pod).dryRun(isDryRun).create();
+  }
+
+  /** Deletes a pod that {@link #createProbe} has returned. */
+  public void deleteProbe(Pod pod) {
+    admission.requireInScope(pod);
+    resource(pod).dryRun(isDryRun).withGracePeriod(0).delete();
+  }
+
+  /** Returns the resource first, since that may take a request after which the Lease is older. */
+  private <T extends HasMetadata> Resource<T> admitted(T object, List<Effect> effects) {
+    Resource<T> resource = resource(object);
+    if (isDryRun) {
+      return resource;
+    }
+    if (object instanceof Namespace) {
+      admission.admitNamespace(object);
+    } else {
+      admission.admitChange(object, effects);
+    }
+    return resource;
+  }
+
+  private Resource<HasMetadata> admittedForDeletion(HasMetadata object) {
+    Resource<HasMetadata> resource = resource(object);
+    if (!isDryRun) {
+      admission.admitDeletion(object);
+    }
+    return resource;
+  }
+
+  private static List<Effect> expansion(HasMetadata object) {
+    return object instanceof PersistentVolumeClaim
+        ? List.of(new Effect.Expansion(object))
+        : List.of();
+  }
+
+  private PatchContext.Builder context(PatchType type) {
+    return new PatchContext.Builder()
+        .withPatchType(type)
+        .withDryRun(isDryRun ? List.of("All") : List.of());
+  }
+
+  @SuppressWarnings("unchecked") // A writer with a definition gets only generic resources.
+  private <T extends HasMetadata> Resource<T> resource(T object) {
+    return definition == null
+        ? client.resource(object)
+        : (Resource<T>)
+            client
+                .genericKubernetesResources(definition)
+                .inNamespace(object.getMetadata().getNamespace())
+                .resource((GenericKubernetesResource) object);
+  }
+}

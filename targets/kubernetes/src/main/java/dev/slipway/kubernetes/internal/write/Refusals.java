@@ -1,0 +1,109 @@
+package dev.slipway.kubernetes.internal.write;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.model.Secrets;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The failures for requests that aren't admitted. */
+record Refusals(WriteScope scope) {
+
+  private static final int MAX_EFFECTS = 10;
+
+  private String prefix() {
+    return "Cluster '" + scope.cluster() + "': ";
+  }
+
+  ApplyException withoutLease() {
+    return new ApplyException(
+        FailureCode.CONCURRENT_CHANGE,
+        prefix()
+            + "the change has stopped, since this call does not hold the cluster's lock (a Lease); completed steps remain\n  fix: repeat the call to continue");
+  }
+
+  ApplyException outside(HasMetadata object) {
+    return new ApplyException(
+        FailureCode.NOT_OWNED,
+        prefix()
+            + named(object)
+            + " was not changed, since it is outside the namespaces of the cluster ("
+            + String.join(", ", scope.own())
+            + "); completed steps remain\n  fix: remove the patch or the plug-in that names this object. If objects in namespace "
+            + scope.namespace()
+            + " are copies, change or delete them with kubectl");
+  }
+
+  ApplyException notAccepted(List<Effect> effects) {
+    return new ApplyException(
+        FailureCode.NOT_APPROVED,
+        prefix()
+            + "the call has stopped before changes that its caller has not accepted; completed steps remain"
+            + ShortList.lines("\n  - ", effects.stream().map(Refusals::text).toList(), MAX_EFFECTS)
+            + "\n  The cluster has changed since it was compared, or this part could not be compared."
+            + "\n  fix: review the result of diff(...). To keep a present value, add it to the specification. To make these changes, repeat the call with the new approval or the accepted risks");
+  }
+
+  private static String text(Effect effect) {
+    if (effect instanceof Effect.Deletion deletion) {
+      return "delete " + named(deletion.object());
+    }
+    if (effect instanceof Effect.Expansion expansion) {
+      return "enlarge " + named(expansion.claim());
+    }
+    if (effect instanceof Effect.Value value) {
+      return text(value.delta())
+          + value.risks().stream()
+              .sorted()
+              .map(RiskCode::consequence)
+              .map(consequence -> "; " + consequence)
+              .collect(Collectors.joining());
+    }
+    return switch (((Effect.Operation) effect).kind()) {
+      case FEATURES -> "raise the feature versions, after which a downgrade is not possible";
+      case UNCLEAN_ELECTION -> "elect leaders that are not in sync";
+      case ZNODES -> "write to ZooKeeper";
+      case VALUES, ROLES -> "change Kafka";
+    };
+  }
+
+  private static String text(Delta delta) {
+    String name = PrintableText.of(delta.subject().name());
+    String verb = delta.after().isEmpty() ? "delete " : "add ";
+    if (delta.subject() instanceof Subject.Acl) {
+      return verb + "an ACL of " + name + " (" + delta.after().or(delta::before).orElse("") + ")";
+    }
+    if (delta.subject() instanceof Subject.Password) {
+      return verb + "the password of " + name;
+    }
+    if (delta.path().equals(Subject.Topic.WHOLE)) {
+      return verb + "topic " + name;
+    }
+    return (delta.after().isEmpty() ? "delete " : "change ")
+        + PrintableText.of(delta.path())
+        + (delta.subject() instanceof Subject.Topic ? " of topic " + name : " of the brokers")
+        + delta
+            .before()
+            .map(value -> (delta.after().isEmpty() ? ", now " : " from ") + value(delta, value))
+            .orElse("")
+        + delta.after().map(value -> " to " + value(delta, value)).orElse("");
+  }
+
+  private static String value(Delta delta, String value) {
+    return PrintableText.of(Secrets.masked(delta.path(), value));
+  }
+
+  private static String named(HasMetadata object) {
+    String namespace = object.getMetadata().getNamespace();
+    return object.getKind()
+        + " "
+        + (namespace == null ? "" : namespace + "/")
+        + object.getMetadata().getName();
+  }
+}

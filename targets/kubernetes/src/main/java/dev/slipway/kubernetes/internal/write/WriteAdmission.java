@@ -1,0 +1,187 @@
+package dev.slipway.kubernetes.internal.write;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.write.KafkaAdmission;
+import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.ApplyException;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides for each request of one call whether it may change Kubernetes or Kafka. It sends no
+ * request of its own, unless a renewal of the Lease is overdue. A request is refused
+ *
+ * <ul>
+ *   <li>if the call doesn't hold the Lease, or hasn't renewed it recently;
+ *   <li>if its object is outside the namespaces of the cluster that the caller has named;
+ *   <li>if it has an {@link Effect} that the call hasn't accepted.
+ * </ul>
+ *
+ * <p>A call begins without the Lease, with the namespace of the brokers, and with no accepted
+ * effect. So code that declares nothing can change nothing.
+ */
+public final class WriteAdmission implements KafkaAdmission {
+
+  private volatile WriteScope scope;
+  private volatile @Nullable HeldLease lease;
+  private volatile BooleanSupplier isLeaseImpossible = () -> false;
+  private volatile Acceptance accepted = Acceptance.nothing();
+
+  /** The deletions of the settings that this call has written with the value that they had. */
+  private final Set<Delta> unchanged = ConcurrentHashMap.newKeySet();
+
+  /** Creates the admission of a call for the cluster whose brokers are in a namespace. */
+  public WriteAdmission(String cluster, String namespace) {
+    this.scope = WriteScope.of(cluster, namespace);
+  }
+
+  /** The Lease of a cluster, which a call has taken. */
+  public interface HeldLease {
+    /** Throws unless the Lease was renewed so recently that nobody else can have taken it. */
+    void requireRecent();
+  }
+
+  /** Admits requests while this Lease is renewed. */
+  public synchronized void hold(HeldLease taken) {
+    if (lease != null && !taken.equals(lease)) {
+      throw new IllegalStateException(
+          "Two calls share one admission. Use TargetContext.newCall().");
+    }
+    lease = taken;
+  }
+
+  /** Admits no further request under this Lease. */
+  public synchronized void release(HeldLease released) {
+    if (released.equals(lease)) {
+      lease = null;
+    }
+  }
+
+  /**
+   * Admits requests without the Lease if its namespace is missing or being deleted. No other caller
+   * can take the Lease then.
+   */
+  public void waiveLeaseIf(BooleanSupplier isNamespaceDeleted) {
+    isLeaseImpossible = isNamespaceDeleted;
+  }
+
+  /** Adds the namespace of ZooKeeper, if the specification is that of the named cluster. */
+  public synchronized void include(ClusterSpec spec) {
+    scope = scope.with(spec, List.of());
+  }
+
+  /** Adds the namespaces of ZooKeeper and of clients, if the plan is that of the named cluster. */
+  public synchronized void include(ClusterPlan plan) {
+    scope = scope.with(plan.spec(), plan.clientNamespaces());
+  }
+
+  /** Checks whether the call may change an object, if it holds the Lease. */
+  public boolean isInScope(HasMetadata object) {
+    return scope.permitsChange(object);
+  }
+
+  /** Sets the effects that the call has accepted. */
+  public void accept(Acceptance effects) {
+    accepted = effects;
+  }
+
+  /** Accepts further effects while an action undoes a temporary change that Slipway has made. */
+  public void whileUndoing(Acceptance effects, Runnable action) {
+    Acceptance ofCall = accepted;
+    accepted = ofCall.or(effects);
+    try {
+      action.run();
+    } finally {
+      accepted = ofCall;
+    }
+  }
+
+  /** Returns an admin client whose changing requests are subject to this admission. */
+  public ClusterAdmin admin(ClusterAdmin opened) {
+    return opened instanceof KafkaAdmission.Client client ? client.subjectTo(this) : opened;
+  }
+
+  /** Runs the method of a plug-in that changes the configuration of its mesh, as one request. */
+  public void runPlugIn(Runnable change) {
+    requireLease();
+    change.run();
+  }
+
+  @Override
+  public void admit(KafkaWrite write) {
+    requireAccepted(
+        KafkaEffects.of(write).stream().filter(effect -> !restoresDefault(effect)).toList());
+    write.deltas().stream()
+        .filter(delta -> delta.before().isPresent() && delta.before().equals(delta.after()))
+        .forEach(
+            delta ->
+                unchanged.add(
+                    Delta.of(delta.subject(), delta.path(), delta.before().orElse(null), null)));
+    requireLease();
+  }
+
+  /** Checks for the deletion of a value that has only protected a topic during this call. */
+  private boolean restoresDefault(Effect effect) {
+    return effect instanceof Effect.Value value && unchanged.contains(value.delta());
+  }
+
+  void admitChange(HasMetadata object, List<Effect> effects) {
+    requireInScope(object);
+    requireAccepted(effects);
+    requireLease();
+  }
+
+  /** Admits the creation or change of a namespace, which precedes the Lease that is in it. */
+  void admitNamespace(HasMetadata namespace) {
+    requireInScope(namespace);
+    if (lease != null) {
+      requireLease();
+    }
+  }
+
+  void admitDeletion(HasMetadata object) {
+    if (!scope.permitsDeletion(object)) {
+      throw new Refusals(scope).outside(object);
+    }
+    requireAccepted(List.of(new Effect.Deletion(object)));
+    requireLease();
+  }
+
+  /** Admits a request that needs no Lease: for the Lease itself, or for the pod of a probe. */
+  public void requireInScope(HasMetadata object) {
+    if (!isInScope(object)) {
+      throw new Refusals(scope).outside(object);
+    }
+  }
+
+  private void requireAccepted(List<Effect> effects) {
+    Acceptance now = accepted;
+    List<Effect> refused = effects.stream().filter(effect -> !now.covers(effect)).toList();
+    if (!refused.isEmpty()) {
+      // Another holder of the Lease may be the reason why the values differ.
+      requireLease();
+      throw new Refusals(scope).notAccepted(refused);
+    }
+  }
+
+  private void requireLease() {
+    HeldLease held = lease;
+    try {
+      if (held == null) {
+        throw new Refusals(scope).withoutLease();
+      }
+      held.requireRecent();
+    } catch (ApplyException refusal) {
+      if (!isLeaseImpossible.getAsBoolean()) {
+        throw refusal;
+      }
+    }
+  }
+}

@@ -1,0 +1,342 @@
+package dev.slipway.kubernetes.internal.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.risk.RiskRules;
+import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class WriteAdmissionTest {
+
+  private static final Subject ORDERS = new Subject.Topic("orders");
+  private static final AclPlan READ =
+      new AclPlan("ann", "TOPIC", "orders", false, "READ", false, "*");
+  private static final Optional<FailureCode> ADMITTED = Optional.empty();
+  private static final Optional<FailureCode> NO_LEASE = Optional.of(FailureCode.CONCURRENT_CHANGE);
+  private static final Optional<FailureCode> OUTSIDE = Optional.of(FailureCode.NOT_OWNED);
+  private static final Optional<FailureCode> NOT_LISTED = Optional.of(FailureCode.NOT_APPROVED);
+
+  private final WriteAdmission admission = new WriteAdmission("shop", "prod");
+  private boolean isLost;
+  private final WriteAdmission.HeldLease lease =
+      () -> {
+        if (isLost) {
+          throw new ApplyException(FailureCode.CONCURRENT_CHANGE, "lost");
+        }
+      };
+
+  @BeforeEach
+  void takeLease() {
+    admission.hold(lease);
+  }
+
+  private static Optional<FailureCode> refusal(Runnable request) {
+    try {
+      request.run();
+      return ADMITTED;
+    } catch (ApplyException e) {
+      return Optional.of(e.code());
+    }
+  }
+
+  private Optional<FailureCode> write(Delta... deltas) {
+    return refusal(() -> admission.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, List.of(deltas))));
+  }
+
+  private Optional<FailureCode> send(KafkaWrite.Kind kind) {
+    return refusal(() -> admission.admit(KafkaWrite.of(kind)));
+  }
+
+  private Optional<FailureCode> change(HasMetadata object) {
+    return refusal(() -> admission.admitChange(object, List.of()));
+  }
+
+  private Optional<FailureCode> delete(HasMetadata object) {
+    return refusal(() -> admission.admitDeletion(object));
+  }
+
+  private void list(Delta... deltas) {
+    admission.accept(new ListedValues(List.of(deltas), RiskRules.of(List.of(deltas))));
+  }
+
+  private static Delta retention(Object before, Object after) {
+    return Delta.of(ORDERS, "retention.ms", before, after);
+  }
+
+  private static ObjectMeta in(String namespace) {
+    return new ObjectMetaBuilder().withNamespace(namespace).withName("one").build();
+  }
+
+  private static HasMetadata configMap(String namespace) {
+    return new ConfigMapBuilder().withMetadata(in(namespace)).build();
+  }
+
+  private static HasMetadata claim(String namespace) {
+    return new PersistentVolumeClaimBuilder().withMetadata(in(namespace)).build();
+  }
+
+  private static HasMetadata namespace(String name) {
+    return new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build();
+  }
+
+  private static HasMetadata alias(String cluster, String home) {
+    return new ServiceBuilder()
+        .withMetadata(
+            in("clients")
+                .edit()
+                .withLabels(Map.of(Labels.ALIAS_OF, cluster, Labels.ALIAS_HOME, home))
+                .build())
+        .build();
+  }
+
+  private static HasMetadata kafkaTopic(Map<String, String> annotations) {
+    return new GenericKubernetesResourceBuilder()
+        .withKind("KafkaTopic")
+        .withMetadata(in("prod").edit().withAnnotations(annotations).build())
+        .build();
+  }
+
+  private static ClusterSpec spec(String zookeeper, String kafka) {
+    return ClusterSpec.builder()
+        .name("shop")
+        .namespaces(NamespacesSpec.of(zookeeper, kafka))
+        .zookeeper(servers -> servers.servers(1))
+        .kafka(brokers -> brokers.brokers(1))
+        .build();
+  }
+
+  @Test
+  void refusesEachWriteAfterLossOfLease() {
+    admission.accept(effect -> true);
+    assertThat(change(configMap("prod"))).isEqualTo(ADMITTED);
+
+    isLost = true;
+
+    assertThat(
+            List.of(
+                change(configMap("prod")),
+                delete(claim("prod")),
+                refusal(() -> admission.admitNamespace(namespace("prod"))),
+                refusal(() -> admission.runPlugIn(() -> isLost = false)),
+                write(retention(1, 2)),
+                send(KafkaWrite.Kind.ROLES)))
+        .containsOnly(NO_LEASE);
+  }
+
+  @Test
+  void admitsOnlyNamespaceWithoutLease() {
+    admission.release(lease);
+
+    assertThat(refusal(() -> admission.admitNamespace(namespace("prod")))).isEqualTo(ADMITTED);
+    assertThat(refusal(() -> admission.admitNamespace(namespace("other")))).isEqualTo(OUTSIDE);
+    assertThat(change(configMap("prod"))).isEqualTo(NO_LEASE);
+    assertThat(write(retention(1, 2))).isEqualTo(NO_LEASE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void waivesLeaseOnlyWhileNamespaceIsDeleted(boolean isDeleted) {
+    isLost = true;
+
+    admission.waiveLeaseIf(() -> isDeleted);
+
+    assertThat(change(configMap("prod"))).isEqualTo(isDeleted ? ADMITTED : NO_LEASE);
+  }
+
+  @Test
+  void refusesSecondLeaseOfOneCall() {
+    assertThatThrownBy(() -> admission.hold(() -> {})).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void takesNoNamespaceFromSpecificationOfAnotherPlace() {
+    admission.accept(effect -> true);
+
+    admission.include(spec("original-zookeeper", "original"));
+
+    assertThat(
+            Stream.of("original", "original-zookeeper")
+                .flatMap(name -> Stream.of(configMap(name), claim(name), namespace(name)))
+                .flatMap(object -> Stream.of(change(object), delete(object))))
+        .containsOnly(OUTSIDE);
+  }
+
+  @Test
+  void admitsNamespaceOfOwnZooKeeper() {
+    assertThat(change(configMap("zookeeper"))).isEqualTo(OUTSIDE);
+
+    admission.include(spec("zookeeper", "prod"));
+
+    assertThat(change(configMap("zookeeper"))).isEqualTo(ADMITTED);
+  }
+
+  @Test
+  void admitsOnlyOwnAliasesInNamespacesOfClients() {
+    WriteScope without = WriteScope.of("shop", "prod");
+    WriteScope with = without.with(spec("prod", "prod"), List.of("clients"));
+
+    assertThat(with.permitsChange(alias("shop", "prod"))).isTrue();
+    assertThat(without.permitsChange(alias("shop", "prod"))).isFalse();
+    assertThat(without.permitsDeletion(alias("shop", "prod"))).isTrue();
+    assertThat(
+            List.of(
+                alias("shop", "original"),
+                alias("other", "prod"),
+                configMap("clients"),
+                namespace("clients")))
+        .noneMatch(with::permitsChange)
+        .noneMatch(with::permitsDeletion);
+  }
+
+  static Stream<Delta> deletionsAndRisks() {
+    return Stream.of(
+        Delta.of(ORDERS, Subject.Topic.WHOLE, "orders", null),
+        Delta.of(new Subject.Password("User:ann"), "password", "***", null),
+        Delta.ofAcls(Set.of(READ), Set.of()).get(0),
+        retention(-1, 1000),
+        retention(null, 1000),
+        retention(1000, null),
+        Delta.of(ORDERS, Subject.Topic.PARTITIONS, 1, 2),
+        Delta.of(ORDERS, Subject.Topic.PARTITIONS, null, 2),
+        Delta.of(ORDERS, Subject.Topic.REPLICAS, 3, 2),
+        Delta.of(ORDERS, Subject.Topic.REPLICAS, null, 2),
+        Delta.of(new Subject.Topic("__consumer_offsets"), "retention.ms", -1, 1000),
+        Delta.of(new Subject.Topic("__consumer_offsets"), Subject.Topic.WHOLE, "any", null),
+        Delta.of(new Subject.Settings(), "log.retention.ms", 2000, 1000));
+  }
+
+  @ParameterizedTest
+  @MethodSource("deletionsAndRisks")
+  void admitsDeletionOrRiskOnlyIfListed(Delta delta) {
+    Delta other = Delta.of(new Subject.Topic("other"), "retention.ms", -1, 1000);
+    assertThat(write(delta)).isEqualTo(NOT_LISTED);
+
+    list(other);
+    assertThat(write(other, delta)).isEqualTo(NOT_LISTED);
+
+    list(other, delta);
+    assertThat(write(other, delta)).isEqualTo(ADMITTED);
+  }
+
+  @Test
+  void admitsHarmlessChangesWithoutList() {
+    assertThat(
+            write(
+                retention(1000, 2000),
+                retention(1000, "+1000"),
+                Delta.of(ORDERS, Subject.Topic.WHOLE, null, "orders"),
+                Delta.of(ORDERS, Subject.Topic.REPLICAS, 3, 3),
+                Delta.of(ORDERS, "leader.replication.throttled.replicas", "", "*"),
+                Delta.ofAcls(Set.of(), Set.of(READ)).get(0),
+                Delta.of(
+                    new Subject.Topic(ClusterPlan.PROBE_TOPIC), Subject.Topic.PARTITIONS, 1, 3),
+                Delta.of(new Subject.Topic("__consumer_offsets"), Subject.Topic.REPLICAS, 3, 2)))
+        .isEqualTo(ADMITTED);
+  }
+
+  @Test
+  void refusesOtherValueThanListedOne() {
+    list(retention(3000, 2000));
+
+    assertThat(write(retention(3000, 1000))).isEqualTo(NOT_LISTED);
+    assertThat(write(retention(3000, null))).isEqualTo(NOT_LISTED);
+    assertThat(write(retention(3000, "02000"))).isEqualTo(ADMITTED);
+  }
+
+  @Test
+  void refusesListedValueThatHasBecomeRisk() {
+    list(retention(1000, 2000));
+    assertThat(write(retention(-1, 2000))).isEqualTo(NOT_LISTED);
+
+    list(retention(3000, 2000));
+    assertThat(write(retention(-1, 2000))).isEqualTo(ADMITTED);
+  }
+
+  @Test
+  void admitsDeletionOfValueThatThisCallHasKept() {
+    assertThat(write(retention(1000, 1000))).isEqualTo(ADMITTED);
+
+    assertThat(write(retention(1000, null))).isEqualTo(ADMITTED);
+    assertThat(write(retention(1000, 500))).isEqualTo(NOT_LISTED);
+    assertThat(write(retention(-1, null))).isEqualTo(NOT_LISTED);
+  }
+
+  @Test
+  void acceptsUndoingOnlyDuringItsAction() {
+    Delta fewer = Delta.of(ORDERS, Subject.Topic.REPLICAS, 2, 1);
+
+    admission.whileUndoing(
+        Acceptance.changing(fewer::equals), () -> assertThat(write(fewer)).isEqualTo(ADMITTED));
+
+    assertThat(write(fewer)).isEqualTo(NOT_LISTED);
+  }
+
+  @Test
+  void beginsWithoutAnyDeletion() {
+    assertThat(
+            List.of(
+                delete(configMap("prod")),
+                send(KafkaWrite.Kind.FEATURES),
+                send(KafkaWrite.Kind.UNCLEAN_ELECTION),
+                send(KafkaWrite.Kind.ZNODES)))
+        .containsOnly(NOT_LISTED);
+  }
+
+  @Test
+  void deletesNoDataForSpecification() {
+    admission.accept(Acceptance.ofSpecification());
+
+    assertThat(
+            List.of(
+                delete(claim("prod")),
+                delete(namespace("prod")),
+                delete(kafkaTopic(Map.of())),
+                write(Delta.of(ORDERS, Subject.Topic.WHOLE, "orders", null)),
+                send(KafkaWrite.Kind.UNCLEAN_ELECTION)))
+        .containsOnly(NOT_LISTED);
+    assertThat(
+            List.of(
+                delete(configMap("prod")),
+                delete(kafkaTopic(Map.of("strimzi.io/managed", "false"))),
+                write(retention(-1, 1000)),
+                send(KafkaWrite.Kind.FEATURES)))
+        .containsOnly(ADMITTED);
+  }
+
+  @Test
+  void namesRefusedChangeAndItsRisk() {
+    assertThatThrownBy(
+            () ->
+                admission.admit(
+                    new KafkaWrite(KafkaWrite.Kind.VALUES, List.of(retention(-1, 1000)))))
+        .hasMessageContaining(
+            "\n  - change retention.ms of topic orders from -1 to 1000; Kafka may delete records");
+  }
+}

@@ -1,0 +1,199 @@
+package dev.slipway.it.simulation;
+
+import static dev.slipway.testing.FailureCodes.hasCode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.testing.ApiServerExtension;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that a call makes no write that it may no longer make, or that nobody has accepted. */
+@Tag("api-server")
+class AdmissionSimulationTest {
+
+  @RegisterExtension
+  static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
+
+  private static final String RETENTION = "retention.ms";
+  private static final String DAY = "86400000";
+  private static final String MONTH = "2592000000";
+
+  private final Simulation simulation = Simulation.start(API.client());
+  private final ClusterSpec plain =
+      retention(DAY).apply(Layout.COMBINED.spec(simulation.namespace));
+  private final Caller caller = new Caller(simulation);
+
+  @BeforeAll
+  static void createNodes() {
+    KubernetesModel.createNodes(API.client());
+  }
+
+  @AfterEach
+  void checkInvariants() {
+    simulation.close();
+  }
+
+  @Test
+  void writesNoOldRetentionAfterPause() {
+    deploy(plain);
+    UnaryOperator<ClusterSpec> compressed = spec -> Pair.setting(spec, "compression.type", "zstd");
+    caller.before(
+        "kafka/incrementalAlterConfigs",
+        () ->
+            caller.pauseBeforeNextWrite(
+                () -> {
+                  simulation.expireLease();
+                  deploy(retention(MONTH).apply(compressed.apply(plain)));
+                }));
+
+    assertThatThrownBy(
+            () -> caller.target.deploy(retention("86400001").apply(compressed.apply(plain))))
+        .satisfies(hasCode(FailureCode.CONCURRENT_CHANGE));
+
+    assertThat(settings("orders")).containsEntry(RETENTION, MONTH);
+  }
+
+  @Test
+  void keepsRetentionThatRisesByHandAfterApproval() {
+    deploy(plain);
+    ClusterSpec next = Pair.BUFFER.after.apply(plain);
+    String approval = caller.target.diff(next).summary().approval();
+    caller.before("pods/shop-broker-0", () -> setByHand("orders", "-1"));
+
+    assertThatThrownBy(() -> caller.target.deployApproved(next, approval))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED))
+        .hasMessageContaining("change retention.ms of topic orders from -1 to " + DAY);
+
+    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
+    Changes rest = caller.target.diff(next);
+    assertThat(rest.summary().has(Risk.Kind.DELETES_DATA)).isTrue();
+    caller.target.deployApproved(next, rest.summary().approval()).close();
+    assertThat(settings("orders")).containsEntry(RETENTION, DAY);
+  }
+
+  @Test
+  void acceptsRiskOfUpdateOnlyForListedChanges() {
+    deploy(plain);
+    caller.before("pods/shop-broker-0", () -> setByHand("orders", "-1"));
+
+    assertThatThrownBy(
+            () ->
+                update(
+                    caller,
+                    spec ->
+                        Pair.BUFFER
+                            .after
+                            .apply(spec)
+                            .editTopic("audit", topic -> topic.setting(RETENTION, DAY)),
+                    Risk.Kind.DELETES_DATA))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED));
+
+    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
+  }
+
+  @Test
+  void keepsAclThatIsAddedByHandDuringUpdate() {
+    deploy(Pair.SECURING.after.apply(plain));
+    AclBinding denial =
+        new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+            new AccessControlEntry(
+                "User:billing", "*", AclOperation.WRITE, AclPermissionType.DENY));
+    caller.before("configmaps/shop-slipway", () -> simulation.admin().createAcls(List.of(denial)));
+
+    assertThatThrownBy(
+            () -> update(caller, spec -> spec.editUser("billing", user -> user.consume("orders"))))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED))
+        .hasMessageContaining("delete an ACL of User:billing (deny WRITE on TOPIC orders)");
+
+    assertThat(simulation.kafka.acls).contains(denial);
+  }
+
+  @Test
+  void completesInterruptedUpdateWithRiskThatItsCallerAccepted() {
+    deploy(plain);
+    killBeforeKafka(retention("1000"), Risk.Kind.DELETES_DATA);
+
+    update(new Caller(simulation), spec -> spec.editTopic("other", topic -> {}));
+
+    assertThat(settings("orders")).containsEntry(RETENTION, "1000");
+  }
+
+  @Test
+  void completesInterruptedUpdateWithoutRiskThatNobodyAccepted() {
+    deploy(plain);
+    UnaryOperator<ClusterSpec> change =
+        spec -> spec.editTopic("orders", topic -> topic.setting("compression.type", "zstd"));
+    killBeforeKafka(change);
+    setByHand("orders", "-1");
+    Caller next = new Caller(simulation);
+
+    update(next, spec -> spec.editTopic("other", topic -> {}), Risk.Kind.DELETES_DATA);
+    assertThatThrownBy(() -> update(next, change)).satisfies(hasCode(FailureCode.NOT_APPROVED));
+
+    assertThat(simulation.kafka.topics).containsKey("other");
+    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
+    update(next, change, Risk.Kind.DELETES_DATA);
+    assertThat(settings("orders"))
+        .containsEntry(RETENTION, DAY)
+        .containsEntry("compression.type", "zstd");
+  }
+
+  @Test
+  void sendsNoRequestForAdmission() {
+    deploy(plain);
+
+    update(caller, spec -> spec.editTopic("other", topic -> {}));
+
+    assertThat(caller.parts)
+        .filteredOn(Write::isOfLease)
+        .extracting(Write::request)
+        .containsExactly("POST", "DELETE");
+  }
+
+  private void killBeforeKafka(UnaryOperator<ClusterSpec> change, Risk.Kind... risks) {
+    caller.before("kafka/incrementalAlterConfigs", caller::kill);
+    assertThatThrownBy(() -> update(caller, change, risks)).isInstanceOf(Caller.Killed.class);
+    simulation.expireLease();
+  }
+
+  private static UnaryOperator<ClusterSpec> retention(String value) {
+    return spec -> spec.editTopic("orders", topic -> topic.setting(RETENTION, value));
+  }
+
+  private void update(Caller by, UnaryOperator<ClusterSpec> change, Risk.Kind... risks) {
+    by.target.update(Layout.CLUSTER, simulation.namespace, change, risks);
+  }
+
+  private void deploy(ClusterSpec spec) {
+    new Caller(simulation).target.deploy(spec).close();
+  }
+
+  private void setByHand(String topic, String retention) {
+    simulation.change(
+        "a retention is set by hand", () -> settings(topic).put(RETENTION, retention));
+  }
+
+  private Map<String, String> settings(String topic) {
+    return Objects.requireNonNull(simulation.kafka.topics.get(topic)).settings;
+  }
+}

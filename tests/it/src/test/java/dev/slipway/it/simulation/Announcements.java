@@ -1,0 +1,117 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.change.Changes;
+import dev.slipway.kubernetes.change.Changes.Change;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Step;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The invariant that a caller makes only the writes that its diff has announced. */
+record Announcements(Changes diff) {
+
+  /** The writes that no diff lists. */
+  private enum Unlisted {
+    LEASE(Write::isOfLease),
+    /** The annotations and files from which the next call continues an interrupted one. */
+    PROGRESS(
+        write ->
+            write.resource().equals("configmaps")
+                && (write.detail().equals("slipway-notes") || write.name().endsWith("-takeover"))),
+    PORT_RANGE(Write::isRequestForPortRange),
+    PROBE_TOPIC(write -> write.name().equals(ClusterPlan.PROBE_TOPIC)),
+    PREFERRED_LEADERS(
+        write -> write.request().equals("electLeaders") && write.detail().equals("PREFERRED"));
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Predicate<Write> matches;
+
+    Unlisted(Predicate<Write> matches) {
+      this.matches = matches;
+    }
+  }
+
+  void check(Simulation simulation, Caller caller) {
+    for (Write write : caller.parts) {
+      simulation.require(
+          Stream.of(Unlisted.values()).anyMatch(unlisted -> unlisted.matches.test(write))
+              || isListed(write)
+              || followsFromStep(write),
+          "the diff hasn't announced " + write);
+    }
+  }
+
+  private boolean isListed(Write write) {
+    return switch (write.resource()) {
+      case "topic" ->
+          has(
+              change ->
+                  change.object().equals("Topic " + write.name())
+                      && (change.action() == Changes.Action.CREATE
+                          || change.why().contains(write.detail())));
+      case "broker" ->
+          has(
+              change ->
+                  change.object().equals("all brokers")
+                      && (hasStep(Step.Kind.STOP) || change.why().contains(write.detail())));
+      case "user" ->
+          has(
+              change ->
+                  Set.of("ACL of " + write.name(), "User:" + write.name())
+                      .contains(change.object()));
+      case "cluster" -> write.request().equals("updateFeatures") && hasStep(Step.Kind.FINALIZE);
+      default -> has(change -> names(change, write));
+    };
+  }
+
+  /**
+   * Checks for a write that a listed step describes as a whole, since its objects are known only
+   * later.
+   */
+  private boolean followsFromStep(Write write) {
+    boolean isStaged =
+        hasStep(
+            Step.Kind.REPEAT,
+            Step.Kind.MIGRATE,
+            Step.Kind.FINISH,
+            Step.Kind.UNSECURE,
+            Step.Kind.ADOPT);
+    return switch (write.resource()) {
+      case "topic" -> write.detail().equals("replicas") && hasStep(Step.Kind.DRAIN);
+      case "user" -> false;
+      case "broker" ->
+          write.detail().contains("listener") && (isStaged || hasStep(Step.Kind.ADVERTISE));
+      case "cluster" ->
+          write.request().equals("returnToZooKeeper")
+              ? hasStep(Step.Kind.MIGRATE)
+              : !write.request().equals("updateFeatures")
+                  && (isStaged || has(change -> change.why().contains("spec.replicas")));
+      case "persistentvolumeclaims" ->
+          isStaged
+              && (!write.request().equals("DELETE") || diff.summary().has(Risk.Kind.DELETES_DATA));
+      case "namespaces" -> false;
+      // Certificates and files get the addresses that are assigned later.
+      case "secrets", "configmaps" ->
+          isStaged || (hasStep(Step.Kind.ADVERTISE) && write.request().equals("PATCH"));
+      default -> isStaged;
+    };
+  }
+
+  private static boolean names(Change change, Write write) {
+    String kind = change.object().replaceFirst(" .*", "").toLowerCase(Locale.ROOT);
+    return write.resource().startsWith(kind.replaceFirst("y$", ""))
+        && (write.name().isEmpty()
+            || change.object().replaceFirst(".*[ /]", "").equals(write.name()));
+  }
+
+  private boolean has(Predicate<Change> which) {
+    return diff.changes().stream().anyMatch(which);
+  }
+
+  private boolean hasStep(Step.Kind... kinds) {
+    return diff.steps().stream().map(Step::kind).anyMatch(Set.of(kinds)::contains);
+  }
+}
