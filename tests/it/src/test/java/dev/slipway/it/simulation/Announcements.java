@@ -21,6 +21,9 @@ record Announcements(Changes diff) {
         write ->
             write.resource().equals("configmaps")
                 && (write.detail().equals("slipway-notes") || write.name().endsWith("-takeover"))),
+    /** The annotation after which a kubelet updates the mounted Secrets of a pod at once. */
+    MOUNTED_SECRETS(
+        write -> write.resource().equals("pods") && write.detail().equals("slipway-notes")),
     PORT_RANGE(Write::isRequestForPortRange),
     PROBE_TOPIC(write -> write.name().equals(ClusterPlan.PROBE_TOPIC)),
     PREFERRED_LEADERS(
@@ -56,7 +59,10 @@ record Announcements(Changes diff) {
           has(
               change ->
                   change.object().equals("all brokers")
-                      && (hasStep(Step.Kind.STOP) || change.why().contains(write.detail())));
+                      ? hasStep(Step.Kind.STOP) || change.why().contains(write.detail())
+                      // A dynamic value would hide the setting for which a broker restarts.
+                      : change.action() == Changes.Action.RESTART
+                          && change.why().contains(write.detail()));
       case "user" ->
           has(
               change ->
@@ -83,12 +89,17 @@ record Announcements(Changes diff) {
       case "topic" -> write.detail().equals("replicas") && hasStep(Step.Kind.DRAIN);
       case "user" -> false;
       case "broker" ->
-          write.detail().contains("listener") && (isStaged || hasStep(Step.Kind.ADVERTISE));
+          write.detail().contains("listener")
+              && (isStaged
+                  || hasStep(Step.Kind.ADVERTISE)
+                  || (write.detail().endsWith("ssl.keystore.location") && lacksCertificates()));
       case "cluster" ->
           write.request().equals("returnToZooKeeper")
               ? hasStep(Step.Kind.MIGRATE)
               : !write.request().equals("updateFeatures")
-                  && (isStaged || has(change -> change.why().contains("spec.replicas")));
+                  && (isStaged
+                      || hasStep(Step.Kind.DRAIN)
+                      || has(change -> change.why().contains("spec.replicas")));
       case "persistentvolumeclaims" ->
           isStaged
               && (!write.request().equals("DELETE") || diff.summary().has(Risk.Kind.DELETES_DATA));
@@ -98,6 +109,10 @@ record Announcements(Changes diff) {
           isStaged || (hasStep(Step.Kind.ADVERTISE) && write.request().equals("PATCH"));
       default -> isStaged;
     };
+  }
+
+  private boolean lacksCertificates() {
+    return diff.summary().notCompared().stream().anyMatch(part -> part.contains("certificates"));
   }
 
   private static boolean names(Change change, Write write) {

@@ -16,6 +16,8 @@ import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.risk.RiskContext;
+import dev.slipway.kubernetes.internal.risk.RiskRules;
 import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.setting.SettingChanges;
 import dev.slipway.kubernetes.internal.write.Acceptance;
@@ -123,9 +125,21 @@ final class ApprovedChanges implements Acceptance {
     }
     if (effect instanceof Effect.Value value) {
       return !value.deletesTopic()
-          && (values.covers(value) || followsFromStep(value.delta()) || mayChangeUnread(value));
+          && (values.covers(withValueOfFile(value))
+              || followsFromStep(value.delta())
+              || mayChangeUnread(value));
     }
     return coversOperation(((Effect.Operation) effect).kind());
+  }
+
+  /** Rates the deletion of a dynamic setting by the value that brokers have without it. */
+  private Effect.Value withValueOfFile(Effect.Value value) {
+    Delta delta = value.delta();
+    return delta.subject() instanceof Subject.Settings && delta.after().isEmpty()
+        ? new Effect.Value(
+            delta,
+            RiskRules.of(List.of(delta), RiskContext.of(context.plan, context.plan)).keySet())
+        : value;
   }
 
   private boolean coversDeletion(HasMetadata object) {
