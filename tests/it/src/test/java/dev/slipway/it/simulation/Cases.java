@@ -68,7 +68,7 @@ final class Cases {
 
   /** Runs the case with a paused caller that a seed stands for. The pairs take turns. */
   void runPaused(long seed) {
-    Pair pair = Pair.values()[(int) (seed % Pair.values().length)];
+    Pair pair = List.of(Pair.values()).get((int) (seed % Pair.values().length));
     Case one = new Case(pair, pair.usualLayout(), Condition.HEALTHY, Fault.NONE);
     run(
         one.with(

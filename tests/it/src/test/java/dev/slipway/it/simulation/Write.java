@@ -57,7 +57,9 @@ record Write(String request, String resource, String name, String detail) {
           case "alterUserScramCredentials" ->
               ofUser(method, ((UserScramCredentialAlteration) key).user());
           case "alterClientQuotas" ->
-              ofUser(method, ((ClientQuotaAlteration) key).entity().entries().get("user"));
+              ofUser(
+                  method,
+                  ((ClientQuotaAlteration) key).entity().entries().getOrDefault("user", ""));
           default -> new Write(method, "cluster", "", String.valueOf(key));
         });
   }

@@ -30,6 +30,7 @@ final class ReadValues {
   private final Map<TopicPartition, PartitionReassignment> moves = new ConcurrentHashMap<>();
 
   /** Records the result of a request, which may be incomplete. Other results are ignored. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller of the request handles its failure.
   void record(@Nullable Object result) {
     if (result instanceof DescribeConfigsResult configs) {
       configs.values().forEach(this::recordSettings);

@@ -51,7 +51,7 @@ public final class ListedValues implements Acceptance {
   }
 
   private static boolean areSame(String name, Optional<String> one, Optional<String> other) {
-    return one.isPresent() && other.isPresent()
+    return (one.isPresent() && other.isPresent())
         ? SettingValues.areSame(name, one.get(), other.get())
         : one.equals(other);
   }

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +87,7 @@ class WriteAdmissionTest {
     admission.accept(new ListedValues(List.of(deltas), RiskRules.of(List.of(deltas))));
   }
 
-  private static Delta retention(Object before, Object after) {
+  private static Delta retention(@Nullable Object before, @Nullable Object after) {
     return Delta.of(ORDERS, "retention.ms", before, after);
   }
 
