@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -36,6 +37,9 @@ class AdmissionSimulationTest {
   private static final String RETENTION = "retention.ms";
   private static final String DAY = "86400000";
   private static final String MONTH = "2592000000";
+
+  private static final UnaryOperator<ClusterSpec> WITHOUT_RETENTION =
+      spec -> spec.withoutTopic("orders").editTopic("orders", topic -> topic.partitions(3));
 
   private final Simulation simulation = Simulation.start(API.client());
   private final ClusterSpec plain =
@@ -156,6 +160,108 @@ class AdmissionSimulationTest {
     assertThat(settings("orders"))
         .containsEntry(RETENTION, DAY)
         .containsEntry("compression.type", "zstd");
+  }
+
+  @Test
+  void completesInterruptedUpdateOnlyFromValuesThatItHasListed() {
+    deploy(plain);
+    killBeforeKafka(retention(MONTH));
+    setByHand("orders", "-1");
+
+    update(new Caller(simulation), spec -> spec.editTopic("other", topic -> {}));
+
+    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
+  }
+
+  @Test
+  void completesInterruptedDeletionOfSetting() {
+    deploy(plain);
+    killBeforeKafka(WITHOUT_RETENTION);
+
+    update(new Caller(simulation), spec -> spec.editTopic("other", topic -> {}));
+
+    assertThat(settings("orders")).doesNotContainKey(RETENTION);
+  }
+
+  @Test
+  void removesSettingThatKafkaLacksAlready() {
+    deploy(plain);
+    simulation.change("a retention is deleted by hand", () -> settings("orders").remove(RETENTION));
+
+    update(caller, WITHOUT_RETENTION);
+
+    assertThat(caller.target.diff(WITHOUT_RETENTION.apply(plain)).isEmpty()).isTrue();
+  }
+
+  @Test
+  void deploysRemovalOfSettingThatKafkaLacksAlready() {
+    deploy(plain);
+    simulation.change("a retention is deleted by hand", () -> settings("orders").remove(RETENTION));
+    ClusterSpec next = WITHOUT_RETENTION.apply(plain);
+
+    caller.target.deployApproved(next, caller.target.diff(next).summary().approval()).close();
+
+    assertThat(caller.target.diff(next).isEmpty()).isTrue();
+  }
+
+  @Test
+  void keepsRemovedSettingThatRisesByHandAfterApproval() {
+    deploy(plain);
+    ClusterSpec next = WITHOUT_RETENTION.apply(plain);
+    String approval = caller.target.diff(next).summary().approval();
+    caller.before("configmaps/shop-slipway", () -> setByHand("orders", "-1"));
+
+    assertThatThrownBy(() -> caller.target.deployApproved(next, approval))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED));
+
+    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
+  }
+
+  @Test
+  void removesSettingOfBrokersThatOnlyTheirFilesHave() {
+    deploy(Pair.setting(plain, "log.retention.bytes", "1073741824"));
+
+    caller.target.deployApproved(plain, caller.target.diff(plain).summary().approval()).close();
+
+    assertThat(caller.target.diff(plain).isEmpty()).isTrue();
+  }
+
+  @Test
+  void keepsRetentionOfBrokersThatIsSetByHandAfterApproval() {
+    deploy(plain);
+    ClusterSpec next = Pair.setting(plain, "log.retention.ms", MONTH);
+    String approval = caller.target.diff(next).summary().approval();
+    caller.before(
+        "configmaps/shop-broker",
+        () ->
+            simulation.change(
+                "a default is set by hand",
+                () -> simulation.kafka.dynamic("").put("log.retention.ms", "-1")));
+
+    assertThatThrownBy(() -> caller.target.deployApproved(next, approval))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED))
+        .hasMessageContaining("from -1 to " + MONTH);
+  }
+
+  @Test
+  void keepsRetentionOfNewTopicThatClientCreatesFirst() {
+    deploy(plain);
+    caller.before(
+        "configmaps/shop-slipway",
+        () ->
+            simulation
+                .admin()
+                .createTopics(
+                    List.of(new NewTopic("fresh", 1, (short) 3).configs(Map.of(RETENTION, "-1")))));
+
+    assertThatThrownBy(
+            () ->
+                update(
+                    caller,
+                    spec -> spec.editTopic("fresh", topic -> topic.setting(RETENTION, DAY))))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED));
+
+    assertThat(settings("fresh")).containsEntry(RETENTION, "-1");
   }
 
   @Test

@@ -138,6 +138,10 @@ record KafkaWrites(ReadValues read) {
             ? new Subject.Topic(resource.name())
             : new Subject.Settings();
     return changes.getValue().stream()
+        .filter(
+            change ->
+                change.opType() != AlterConfigOp.OpType.DELETE
+                    || !read.isInherited(resource, change.configEntry().name()))
         .map(
             change ->
                 Delta.of(

@@ -2,6 +2,7 @@ package dev.slipway.verify.internal.request;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Config;
@@ -56,6 +57,20 @@ final class ReadValues {
     return completed(settings.get(resource))
         .map(config -> config.get(name))
         .map(ConfigEntry::value);
+  }
+
+  /** Checks whether a setting was read, and has no dynamic value that a request could delete. */
+  boolean isInherited(ConfigResource resource, String name) {
+    Set<ConfigEntry.ConfigSource> own =
+        resource.type() == ConfigResource.Type.TOPIC
+            ? Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+            : Set.of(
+                ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG,
+                ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+    return completed(settings.get(resource))
+        .map(config -> config.get(name))
+        .filter(entry -> !own.contains(entry.source()))
+        .isPresent();
   }
 
   Optional<Integer> partitions(String topic) {

@@ -126,7 +126,7 @@ final class ApprovedChanges implements Acceptance {
     if (effect instanceof Effect.Value value) {
       return !value.deletesTopic()
           && (values.covers(withValueOfFile(value))
-              || followsFromStep(value.delta())
+              || followsFromStep(value)
               || mayChangeUnread(value));
     }
     return coversOperation(((Effect.Operation) effect).kind());
@@ -170,11 +170,14 @@ final class ApprovedChanges implements Acceptance {
   }
 
   /**
-   * Checks for the values of a new topic that a client has created first, and for the replicas that
-   * no longer fit when brokers are removed.
+   * Checks for the values of a new topic that a client has created first, unless they delete its
+   * records, and for the replicas that no longer fit when brokers are removed.
    */
-  private boolean followsFromStep(Delta delta) {
-    return (createdTopics.contains(delta.subject()) && obstacles(delta).isEmpty())
+  private boolean followsFromStep(Effect.Value value) {
+    Delta delta = value.delta();
+    return (createdTopics.contains(delta.subject())
+            && obstacles(delta).isEmpty()
+            && !value.deletesRecords())
         || (hasStep(Step.Kind.DRAIN)
             && delta.path().equals(Subject.Topic.REPLICAS)
             && delta.after().equals(Optional.of(String.valueOf(context.plan.brokers().size()))));

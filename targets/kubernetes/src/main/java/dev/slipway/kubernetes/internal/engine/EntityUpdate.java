@@ -161,7 +161,7 @@ final class EntityUpdate {
         .accept(
             new ApprovedChanges(changes, accepted, ApprovedChanges.Context.of(plan))
                 .or(former.acceptance(own.words().isEmpty() ? accepted : Set.of())));
-    Set<String> pending = PendingUpdate.of(own, topics).words();
+    Set<String> pending = PendingUpdate.of(own, changes).words();
     pending.addAll(former.words());
     ConfigMap state =
         RetryLoop.of(
@@ -340,7 +340,7 @@ final class EntityUpdate {
     context.tracker().beginStep(Step.Kind.SETTINGS);
     if (isInterrupted) {
       // A change is admitted by the values that it replaces, which this call hasn't read yet.
-      admin.topicDifferences(topics);
+      TopicSettings.compare(stored.spec(), access.plan(), topics, admin, annotations);
     }
     if (!hasUnfinishedDeployment(stored)) {
       TopicSettings.deleteLeftOut(access.plan(), topics, admin, annotations);

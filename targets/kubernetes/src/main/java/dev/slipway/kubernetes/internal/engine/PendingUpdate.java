@@ -1,11 +1,16 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.change.KafkaChanges;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.Effect;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,8 +22,9 @@ import java.util.stream.Collectors;
  * The topics and users of updates that are stored but may not be applied, with what their callers
  * have accepted. The caller that completes them may accept less.
  *
- * @param listed the settings that the changes of each topic have listed. A topic is missing if an
- *     earlier version of Slipway has stored it.
+ * @param listed the settings of each topic whose risks were accepted, and the settings that are
+ *     deleted without a risk, each with its value. A topic is missing if an earlier version of
+ *     Slipway has stored it.
  */
 record PendingUpdate(Entities entities, Map<String, Set<String>> listed) {
 
@@ -37,16 +43,35 @@ record PendingUpdate(Entities entities, Map<String, Set<String>> listed) {
   }
 
   /** Returns the update of some topics and users, with the listed changes of its topics. */
-  static PendingUpdate of(Entities entities, List<Delta> changes) {
+  static PendingUpdate of(Entities entities, ChangeSet changes) {
+    Set<Delta> withRisks =
+        changes.risks().stream()
+            .flatMap(risk -> risk.deltas().stream())
+            .collect(Collectors.toSet());
     Map<String, Set<String>> listed = new TreeMap<>();
     entities.topics().forEach(topic -> listed.put(topic, new TreeSet<>()));
-    for (Delta delta : changes) {
-      // Kafka has no other names, and a word has no space.
-      if (delta.path().matches("[\\w.-]*")) {
-        listed.getOrDefault(delta.subject().name(), new TreeSet<>()).add(delta.path());
+    for (Delta delta : changes.inKafka()) {
+      Set<String> own = listed.get(delta.subject().name());
+      if (own == null || !(delta.subject() instanceof Subject.Topic)) {
+        continue;
+      }
+      if (withRisks.contains(delta) || KafkaChanges.createsTopic(delta)) {
+        own.add(encoded(delta.path()));
+      } else if (delta.after().isEmpty()) {
+        own.add(withFormerValue(delta));
       }
     }
     return new PendingUpdate(entities, listed);
+  }
+
+  private static String withFormerValue(Delta delta) {
+    return encoded(delta.path())
+        + "="
+        + encoded(SettingValues.canonical(delta.path(), delta.before().orElse("")));
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
   /** Returns a word for each topic and user, and one with the listed settings of each topic. */
@@ -86,8 +111,9 @@ record PendingUpdate(Entities entities, Map<String, Set<String>> listed) {
     return entities.topics().contains(topic.name())
         && !value.deletesTopic()
         && (paths == null
-            || paths.contains(Subject.Topic.WHOLE)
-            || paths.contains(value.delta().path())
+            || (paths.contains(encoded(Subject.Topic.WHOLE)) && !value.deletesRecords())
+            || paths.contains(encoded(value.delta().path()))
+            || (value.delta().after().isEmpty() && paths.contains(withFormerValue(value.delta())))
             || value.risks().stream()
                 .map(RiskCode::kind)
                 .filter(Approvals.REFUSED::contains)

@@ -75,10 +75,14 @@ public final class TopicProtection {
    * @throws IllegalStateException if the brokers refuse or don't respond
    */
   public Map<String, TopicState> apply(ClusterAdmin admin, DeploymentAnnotations notes) {
-    Map<String, TopicState> existing =
-        admin.topics(
-            plan.topics().stream()
-                .collect(Collectors.toMap(TopicPlan::name, TopicProtection::names)));
+    Map<String, Set<String>> read =
+        plan.topics().stream().collect(Collectors.toMap(TopicPlan::name, TopicProtection::names));
+    // The deletion of a setting is admitted by the value that it has.
+    TopicSettings.byTopic(notes.read(AnnotationKey.TOPIC_SETTINGS))
+        .forEach(
+            (topic, leftOut) ->
+                Optional.ofNullable(read.get(topic)).ifPresent(names -> names.addAll(leftOut)));
+    Map<String, TopicState> existing = admin.topics(read);
     Map<String, Map<String, Optional<String>>> changes = new TreeMap<>();
     Set<String> recorded = new TreeSet<>();
     for (TopicPlan topic : plan.topics()) {
@@ -107,21 +111,21 @@ public final class TopicProtection {
             topic.settings().getOrDefault(POLICY, ""),
             state.settings().getOrDefault(POLICY, ""));
     Map<String, Optional<String>> values = new TreeMap<>();
-    state
-        .settings()
-        .forEach(
-            (name, present) -> {
-              String planned = topic.settings().getOrDefault(name, present);
-              if (RETENTIONS.contains(name) && isHigher(planned, present)) {
-                values.put(name, Optional.of(planned));
-              } else if (!state.own().contains(name)
-                  && (getsPolicy || topic.settings().containsKey(name))
-                  && (changes(name)
-                      || !SettingValues.areSame(
-                          name, defaults.inherited(name, after).orElse(present), present))) {
-                values.put(name, Optional.of(present));
-              }
-            });
+    Map<String, String> relevant = new TreeMap<>(state.settings());
+    relevant.keySet().retainAll(names(topic));
+    relevant.forEach(
+        (name, present) -> {
+          String planned = topic.settings().getOrDefault(name, present);
+          if (RETENTIONS.contains(name) && isHigher(planned, present)) {
+            values.put(name, Optional.of(planned));
+          } else if (!state.own().contains(name)
+              && (getsPolicy || topic.settings().containsKey(name))
+              && (changes(name)
+                  || !SettingValues.areSame(
+                      name, defaults.inherited(name, after).orElse(present), present))) {
+            values.put(name, Optional.of(present));
+          }
+        });
     return values;
   }
 

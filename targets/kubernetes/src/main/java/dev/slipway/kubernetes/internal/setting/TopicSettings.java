@@ -99,7 +99,7 @@ public final class TopicSettings {
     return new Comparison(TopicState.deltas(topics, states, removed), dynamic);
   }
 
-  private static Map<String, Set<String>> byTopic(Set<String> settings) {
+  static Map<String, Set<String>> byTopic(Set<String> settings) {
     return settings.stream()
         .map(words -> words.split("/", 2))
         .collect(groupingBy(words -> words[0], mapping(words -> words[1], toSet())));

@@ -26,6 +26,11 @@ public sealed interface Effect {
           && delta.after().isEmpty();
     }
 
+    /** Checks whether a value that was read is replaced with one that keeps fewer records. */
+    public boolean deletesRecords() {
+      return delta.before().isPresent() && risks.contains(RiskCode.DELETED_RECORDS);
+    }
+
     /** Checks whether a password or an ACL is deleted. */
     public boolean deletesAccess() {
       return (delta.subject() instanceof Subject.Password || delta.subject() instanceof Subject.Acl)

@@ -45,7 +45,7 @@ public final class ListedValues implements Acceptance {
   private boolean hasSameRisks(Delta listed, Effect.Value written) {
     Optional<String> before = written.delta().before();
     return before.isEmpty()
-        || listed.before().isEmpty()
+        || (listed.before().isEmpty() && !written.deletesRecords())
         || areSame(listed.path(), listed.before(), before)
         || risks.getOrDefault(listed, Set.of()).containsAll(written.risks());
   }

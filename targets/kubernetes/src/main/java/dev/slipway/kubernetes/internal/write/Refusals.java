@@ -35,9 +35,7 @@ record Refusals(WriteScope scope) {
             + named(object)
             + " was not changed, since it is outside the namespaces of the cluster ("
             + String.join(", ", scope.own())
-            + "); completed steps remain\n  fix: remove the patch or the plug-in that names this object. If objects in namespace "
-            + scope.namespace()
-            + " are copies, change or delete them with kubectl");
+            + "); completed steps remain\n  fix: remove the patch or the plug-in that names this object");
   }
 
   ApplyException notAccepted(List<Effect> effects) {
@@ -46,7 +44,7 @@ record Refusals(WriteScope scope) {
         prefix()
             + "the call has stopped before changes that its caller has not accepted; completed steps remain"
             + ShortList.lines("\n  - ", effects.stream().map(Refusals::text).toList(), MAX_EFFECTS)
-            + "\n  The cluster has changed since it was compared, or this part could not be compared."
+            + "\n  The comparison did not list them with these values. The cluster may have changed since then, or this part may have been unreadable."
             + "\n  fix: review the result of diff(...). To keep a present value, add it to the specification. To make these changes, repeat the call with the new approval or the accepted risks");
   }
 
