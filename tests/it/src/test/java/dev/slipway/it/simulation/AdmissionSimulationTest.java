@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.ApiServerExtension;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a call makes no write that it may no longer make, or that nobody has accepted. */
 @Tag("api-server")
@@ -265,6 +268,34 @@ class AdmissionSimulationTest {
   }
 
   @Test
+  void deletesClaimsOfControllersInRollbackWithoutApproval() {
+    ClusterSpec base = Layout.ZOOKEEPER.spec(simulation.namespace);
+    Pair.ROLLBACK.prepare(simulation, base);
+
+    caller.target.deploy(base).close();
+
+    assertThat(deletedClaims())
+        .hasSize(3)
+        .allMatch(name -> name.startsWith("data-shop-controller-"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void deletesEmptiedVolume(boolean isApproved) {
+    ClusterSpec base = Layout.DEDICATED.spec(simulation.namespace);
+    deploy(Pair.FEWER_BROKERS.before.apply(base));
+    ClusterSpec next = Pair.FEWER_BROKERS.after.apply(base);
+    KubernetesTarget target = caller.target.deleteEmptiedVolumes();
+
+    (isApproved
+            ? target.deployApproved(next, target.diff(next).summary().approval())
+            : target.deploy(next))
+        .close();
+
+    assertThat(deletedClaims()).containsExactly("data-shop-broker-3");
+  }
+
+  @Test
   void sendsNoRequestForAdmission() {
     deploy(plain);
 
@@ -274,6 +305,17 @@ class AdmissionSimulationTest {
         .filteredOn(Write::isOfLease)
         .extracting(Write::request)
         .containsExactly("POST", "DELETE");
+  }
+
+  private List<String> deletedClaims() {
+    return caller.parts.stream()
+        .filter(
+            write ->
+                write.resource().equals("persistentvolumeclaims")
+                    && write.request().equals("DELETE"))
+        .map(Write::name)
+        .distinct()
+        .toList();
   }
 
   private void killBeforeKafka(UnaryOperator<ClusterSpec> change, Risk.Kind... risks) {

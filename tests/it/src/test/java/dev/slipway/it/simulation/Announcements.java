@@ -16,11 +16,15 @@ record Announcements(Changes diff) {
   /** The writes that no diff lists. */
   private enum Unlisted {
     LEASE(Write::isOfLease),
-    /** The annotations and files from which the next call continues an interrupted one. */
+    /** The stored plan, annotations and files from which the next call continues this one. */
     PROGRESS(
         write ->
             write.resource().equals("configmaps")
-                && (write.detail().equals("slipway-notes") || write.name().endsWith("-takeover"))),
+                && (write.detail().equals("slipway-notes")
+                    || write.name().endsWith("-slipway")
+                    || write.isOfTakeover())),
+    /** The registration of a broker that an interrupted deployment has already removed. */
+    REMOVED_BROKER(write -> write.request().equals("unregisterBroker")),
     /** The annotation after which a kubelet updates the mounted Secrets of a pod at once. */
     MOUNTED_SECRETS(
         write -> write.resource().equals("pods") && write.detail().equals("slipway-notes")),
@@ -42,7 +46,8 @@ record Announcements(Changes diff) {
       simulation.require(
           Stream.of(Unlisted.values()).anyMatch(unlisted -> unlisted.matches.test(write))
               || isListed(write)
-              || followsFromStep(write),
+              || followsFromStep(write)
+              || followsFromOtherWrite(write, caller),
           "the diff hasn't announced " + write);
     }
   }
@@ -54,7 +59,10 @@ record Announcements(Changes diff) {
               change ->
                   change.object().equals("Topic " + write.name())
                       && (change.action() == Changes.Action.CREATE
-                          || change.why().contains(write.detail())));
+                          || change.why().contains(write.detail())
+                          // The request that deletes a setting repeats the planned ones.
+                          || (write.request().equals("incrementalAlterConfigs")
+                              && change.why().contains("→ (none)"))));
       case "broker" ->
           has(
               change ->
@@ -92,14 +100,13 @@ record Announcements(Changes diff) {
           write.detail().contains("listener")
               && (isStaged
                   || hasStep(Step.Kind.ADVERTISE)
-                  || (write.detail().endsWith("ssl.keystore.location") && lacksCertificates()));
+                  || (write.detail().endsWith("ssl.keystore.location")
+                      && (hasStep(Step.Kind.CREDENTIALS) || lacksCertificates())));
       case "cluster" ->
           write.request().equals("returnToZooKeeper")
               ? hasStep(Step.Kind.MIGRATE)
               : !write.request().equals("updateFeatures")
-                  && (isStaged
-                      || hasStep(Step.Kind.DRAIN)
-                      || has(change -> change.why().contains("spec.replicas")));
+                  && (isStaged || has(change -> change.why().contains("spec.replicas")));
       case "persistentvolumeclaims" ->
           isStaged
               && (!write.request().equals("DELETE") || diff.summary().has(Risk.Kind.DELETES_DATA));
@@ -109,6 +116,19 @@ record Announcements(Changes diff) {
           isStaged || (hasStep(Step.Kind.ADVERTISE) && write.request().equals("PATCH"));
       default -> isStaged;
     };
+  }
+
+  /** Checks for a write that belongs to another one of the same caller. */
+  private boolean followsFromOtherWrite(Write write, Caller caller) {
+    if (caller.parts.stream().anyMatch(Write::isOfTakeover)) {
+      // Each attempt repeats the labels. The diff of the first one compares topics and settings
+      // with the description of the release, which lacks the changes by hand in this model.
+      return write.detail().equals("slipway-notes")
+          || (hasStep(Step.Kind.ADOPT) && Set.of("topic", "broker").contains(write.resource()));
+    }
+    // The files list the members of the quorum.
+    return write.resource().equals("configmaps")
+        && caller.parts.stream().anyMatch(Unlisted.REMOVED_BROKER.matches);
   }
 
   private boolean lacksCertificates() {

@@ -68,6 +68,10 @@ record Write(String request, String resource, String name, String detail) {
     return new Write(method, "user", principal.replace("User:", ""), "");
   }
 
+  boolean isOfTakeover() {
+    return resource.equals("configmaps") && name.endsWith("-takeover");
+  }
+
   boolean isOfLease() {
     return resource.equals("leases");
   }

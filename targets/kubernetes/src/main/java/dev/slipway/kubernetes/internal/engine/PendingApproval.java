@@ -5,6 +5,7 @@ import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.review.Review;
@@ -15,6 +16,7 @@ import dev.slipway.kubernetes.internal.write.Acceptance;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The check that the changes of a deployment must pass, until the first change is made. */
 final class PendingApproval {
@@ -83,11 +85,13 @@ final class PendingApproval {
   /** Returns what a deployment without an approval accepts in one stage. */
   private static Acceptance ofSpecification(Difference difference) {
     ClusterSpec spec = difference.rendered().plan().spec();
+    Set<ResourceRef> leftovers =
+        difference.leftovers().stream().map(ResourceRef::of).collect(Collectors.toSet());
     return Acceptance.ofSpecification()
         .or(
             Acceptance.deleting(
                 object ->
-                    difference.leftovers().contains(object)
+                    leftovers.contains(ResourceRef.of(object))
                         || (MigrationSpec.phaseOf(spec)
                                 .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))
                             && ClusterClaims.isOfControllers(spec, object))));

@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.NodeRole;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -31,11 +30,11 @@ public final class ClusterClaims {
                                 + "-\\d+")));
   }
 
-  /** Checks whether an object is the claim of a controller that is no broker. */
+  /** Checks whether an object is the claim of a controller of a migration to KRaft. */
   public static boolean isOfControllers(ClusterSpec spec, HasMetadata object) {
     return object instanceof PersistentVolumeClaim claim
         && isOfNodes(spec, claim)
-        && MigrationSpec.controllersOf(spec).isPresent()
+        && spec.migration().isPresent()
         && NodeLayout.of(spec, NodeRole.CONTROLLER).isIn(claim.getMetadata().getLabels());
   }
 }
