@@ -5,13 +5,33 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The invariant that a caller makes only the writes that its diff has announced. */
-record Announcements(Changes diff) {
+/**
+ * The invariant that a caller makes only the writes that its diff has announced.
+ *
+ * @param topics the own settings of each topic at the time of the diff
+ */
+record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
+  static Announcements of(Changes diff, Simulation simulation) {
+    return new Announcements(diff, topics(simulation));
+  }
+
+  private static Map<String, Map<String, String>> topics(Simulation simulation) {
+    Map<String, Map<String, String>> topics = new HashMap<>();
+    return simulation.read(
+        () -> {
+          simulation.kafka.topics.forEach(
+              (name, topic) -> topics.put(name, Map.copyOf(topic.settings)));
+          return topics;
+        });
+  }
 
   /** The writes that no diff lists. */
   private enum Unlisted {
@@ -42,14 +62,25 @@ record Announcements(Changes diff) {
   }
 
   void check(Simulation simulation, Caller caller) {
+    Map<String, Map<String, String>> now = topics(simulation);
     for (Write write : caller.parts) {
       simulation.require(
           Stream.of(Unlisted.values()).anyMatch(unlisted -> unlisted.matches.test(write))
               || isListed(write)
+              || keepsValue(write, now)
               || followsFromStep(write)
               || followsFromOtherWrite(write, caller),
           "the diff hasn't announced " + write);
     }
+  }
+
+  /** Checks for a setting that a request repeats, or deletes although the topic lacks it. */
+  private boolean keepsValue(Write write, Map<String, Map<String, String>> now) {
+    return write.request().equals("incrementalAlterConfigs")
+        && write.resource().equals("topic")
+        && Objects.equals(
+            topics.getOrDefault(write.name(), Map.of()).get(write.detail()),
+            now.getOrDefault(write.name(), Map.of()).get(write.detail()));
   }
 
   private boolean isListed(Write write) {
@@ -59,10 +90,7 @@ record Announcements(Changes diff) {
               change ->
                   change.object().equals("Topic " + write.name())
                       && (change.action() == Changes.Action.CREATE
-                          || change.why().contains(write.detail())
-                          // The request that deletes a setting repeats the planned ones.
-                          || (write.request().equals("incrementalAlterConfigs")
-                              && change.why().contains("→ (none)"))));
+                          || change.why().contains(write.detail())));
       case "broker" ->
           has(
               change ->

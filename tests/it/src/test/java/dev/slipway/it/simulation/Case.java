@@ -211,6 +211,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
               .map(Approval::diff)
               .orElseGet(() -> otherChange.orElseThrow().diff().apply(new Caller(simulation)));
       diffs.append(diff.explain()).append("\n\n");
+      Announcements announcements = Announcements.of(diff, simulation);
       Future<Optional<RuntimeException>> call =
           caller.begin(
               target ->
@@ -228,7 +229,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
         return false;
       }
       approval.ifPresent(Approval::check);
-      new Announcements(diff).check(simulation, caller);
+      announcements.check(simulation, caller);
       if (failure.isPresent() && !caller.isKilled()) {
         diffs.append(failure.get()).append("\n\n");
         simulation.require(
