@@ -43,8 +43,8 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
                 && (write.detail().equals("slipway-notes")
                     || write.name().endsWith("-slipway")
                     || write.isOfTakeover())),
-    /** The registration of a broker that an interrupted deployment has already removed. */
-    REMOVED_BROKER(write -> write.request().equals("unregisterBroker")),
+    /** The registrations and votes of nodes that an interrupted deployment has added or removed. */
+    MEMBERS(write -> write.request().matches("unregisterBroker|(add|remove)RaftVoter")),
     /** The annotation after which a kubelet updates the mounted Secrets of a pod at once. */
     MOUNTED_SECRETS(
         write -> write.resource().equals("pods") && write.detail().equals("slipway-notes")),
@@ -130,11 +130,7 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
                   || hasStep(Step.Kind.ADVERTISE)
                   || (write.detail().endsWith("ssl.keystore.location")
                       && (hasStep(Step.Kind.CREDENTIALS) || lacksCertificates())));
-      case "cluster" ->
-          write.request().equals("returnToZooKeeper")
-              ? hasStep(Step.Kind.MIGRATE)
-              : !write.request().equals("updateFeatures")
-                  && (isStaged || has(change -> change.why().contains("spec.replicas")));
+      case "cluster" -> write.request().equals("returnToZooKeeper") && hasStep(Step.Kind.MIGRATE);
       case "persistentvolumeclaims" ->
           isStaged
               && (!write.request().equals("DELETE") || diff.summary().has(Risk.Kind.DELETES_DATA));
@@ -142,6 +138,14 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
       // Certificates and files get the addresses that are assigned later.
       case "secrets", "configmaps" ->
           isStaged || (hasStep(Step.Kind.ADVERTISE) && write.request().equals("PATCH"));
+      // A server that is removed restarts first if it leads. Only the summary counts it.
+      case "pods" ->
+          isStaged
+              || (write.name().contains("-zookeeper-")
+                  && diff.summary().restarts()
+                      > diff.changes().stream()
+                          .filter(change -> change.action() == Changes.Action.RESTART)
+                          .count());
       default -> isStaged;
     };
   }
@@ -156,7 +160,7 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
     }
     // The files list the members of the quorum.
     return write.resource().equals("configmaps")
-        && caller.parts.stream().anyMatch(Unlisted.REMOVED_BROKER.matches);
+        && caller.parts.stream().anyMatch(Unlisted.MEMBERS.matches);
   }
 
   private boolean lacksCertificates() {
