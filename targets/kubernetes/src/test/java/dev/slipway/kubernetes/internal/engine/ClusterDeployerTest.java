@@ -15,6 +15,7 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.access.Until;
 import dev.slipway.kubernetes.internal.review.Review;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -46,12 +47,13 @@ class ClusterDeployerTest {
         .build();
   }
 
-  private static TargetContext context() {
-    return TargetContext.of(TargetOptions.of(API.client(), Timeout.exact(LIMIT), progress -> {}));
+  private static TargetContext context(ClusterSpec spec) {
+    return TargetContext.of(
+        TargetOptions.of(API.client(), Timeout.exact(LIMIT), progress -> {}), ClusterRef.of(spec));
   }
 
   private static void apply(ClusterSpec spec) {
-    ClusterDeployer.manifests(spec, context())
+    ClusterDeployer.manifests(spec, context(spec))
         .objects()
         .forEach(
             object ->
@@ -69,7 +71,7 @@ class ClusterDeployerTest {
             .kafka(kafka -> kafka.brokers(1).storage(StorageSpec.persistent("1Gi")))
             .build();
 
-    assertThatThrownBy(() -> Review.diff(withVolumes, context()))
+    assertThatThrownBy(() -> Review.diff(withVolumes, context(withVolumes)))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
         .hasMessageContaining("StatefulSet ephemeral/ephemeral-broker: The storage can't change");
@@ -93,7 +95,7 @@ class ClusterDeployerTest {
              "spec": {"publishNotReadyAddresses": false}}
             """);
 
-    assertThat(Review.diff(spec("contested"), context()).toChanges().changes())
+    assertThat(Review.diff(spec("contested"), context(spec("contested"))).toChanges().changes())
         .filteredOn(change -> change.action() == Action.REFUSE)
         .singleElement()
         .satisfies(
@@ -128,7 +130,10 @@ class ClusterDeployerTest {
     assertThatThrownBy(
             () ->
                 assertTimeoutPreemptively(
-                    Until.LIMIT, () -> ClusterDeployer.deploy(spec("outlived"), context()).close()))
+                    Until.LIMIT,
+                    () ->
+                        ClusterDeployer.deploy(spec("outlived"), context(spec("outlived")))
+                            .close()))
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.TIMED_OUT))
         .hasMessageContainingAll("being deleted", "3 s");
@@ -143,7 +148,8 @@ class ClusterDeployerTest {
     API.client().resource(service).update();
     API.client().resource(service).delete();
 
-    assertThatThrownBy(() -> ClusterDeployer.deploy(spec("lingering"), context()).close())
+    assertThatThrownBy(
+            () -> ClusterDeployer.deploy(spec("lingering"), context(spec("lingering"))).close())
         .isInstanceOf(NotReadyException.class)
         .satisfies(hasCode(FailureCode.TIMED_OUT))
         .hasMessageContainingAll(
@@ -158,13 +164,13 @@ class ClusterDeployerTest {
     List<String> ofDiff =
         LoggedWarnings.during(
             () ->
-                assertThat(Review.diff(spec, context()).warnings())
+                assertThat(Review.diff(spec, context(spec)).warnings())
                     .extracting(Problem::place)
                     .containsExactly("kafka.settings[num.io.thread]"));
     List<String> ofDeployment =
         LoggedWarnings.during(
             () ->
-                assertThatThrownBy(() -> ClusterDeployer.deploy(spec, context()).close())
+                assertThatThrownBy(() -> ClusterDeployer.deploy(spec, context(spec)).close())
                     .isInstanceOf(NotReadyException.class)
                     // The limit can pass before the nodes are started.
                     .satisfies(hasCode(FailureCode.TIMED_OUT, FailureCode.NODES_NOT_READY)));

@@ -16,6 +16,7 @@ import dev.slipway.kubernetes.internal.access.Until;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -285,7 +286,7 @@ class DeletionTest {
             .kafka(kafka -> kafka.brokers(3))
             .namespaces(NamespacesSpec.of("shared", "first"))
             .build();
-    new DeploymentPlanner(first, context(LIMIT))
+    new DeploymentPlanner(first, context(first, LIMIT))
         .next()
         .rendered()
         .objects()
@@ -293,7 +294,7 @@ class DeletionTest {
     ClusterSpec second =
         first.toBuilder().namespaces(NamespacesSpec.of("shared", "second")).build();
 
-    assertThatThrownBy(() -> ClusterDeployer.deploy(second, context(LIMIT)))
+    assertThatThrownBy(() -> ClusterDeployer.deploy(second, context(second, LIMIT)))
         .hasMessageContainingAll(
             "shared/shared-zookeeper may serve brokers in another namespace",
             "nothing was changed");
@@ -311,16 +312,13 @@ class DeletionTest {
 
   /** Deploys a cluster without pods, with the volume of a broker. */
   private ClusterPlan deploy(String name) {
-    RenderedPlan rendered =
-        new DeploymentPlanner(
-                ClusterSpec.builder()
-                    .name(name)
-                    .zookeeper(zookeeper -> zookeeper.servers(3))
-                    .kafka(kafka -> kafka.brokers(3))
-                    .build(),
-                context(LIMIT))
-            .next()
-            .rendered();
+    ClusterSpec spec =
+        ClusterSpec.builder()
+            .name(name)
+            .zookeeper(zookeeper -> zookeeper.servers(3))
+            .kafka(kafka -> kafka.brokers(3))
+            .build();
+    RenderedPlan rendered = new DeploymentPlanner(spec, context(spec, LIMIT)).next().rendered();
     rendered
         .manifests()
         .objects()
@@ -344,8 +342,10 @@ class DeletionTest {
     return rendered.plan();
   }
 
-  private TargetContext context(Duration limit) {
-    return TargetContext.of(TargetOptions.of(API.client(), Timeout.exact(limit), this::addMessage));
+  private TargetContext context(ClusterSpec spec, Duration limit) {
+    return TargetContext.of(
+        TargetOptions.of(API.client(), Timeout.exact(limit), this::addMessage),
+        ClusterRef.of(spec));
   }
 
   private void addMessage(Progress progress) {
@@ -357,7 +357,7 @@ class DeletionTest {
   }
 
   private Deletion deletion(ClusterPlan plan, boolean volumes, Duration limit) {
-    return new Deletion(context(limit), plan, volumes);
+    return new Deletion(context(plan.spec(), limit), plan, volumes);
   }
 
   private static List<String> titles(Deletion deletion) {

@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.change.Progress;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -87,7 +88,7 @@ class RequiredPermissionsTest {
     grant();
     try (KubernetesClient limited = API.deployer();
         RequestExecutor requests = new RequestExecutor()) {
-      TargetContext context = context(limited, progress -> {});
+      TargetContext context = context(limited, spec("forwarding"), progress -> {});
       RenderedPlan rendered = new DeploymentPlanner(spec("forwarding"), context).next().rendered();
       Set<Permission> permissions = RequiredPermissions.of(rendered, Set.of(), context.version());
 
@@ -121,6 +122,7 @@ class RequiredPermissionsTest {
                           spec("leaving"),
                           context(
                               limited,
+                              spec("leaving"),
                               progress -> {
                                 if (finalized.get()) {
                                   throw new StopDeploymentException();
@@ -145,9 +147,11 @@ class RequiredPermissionsTest {
             namespace.edit().editSpec().withFinalizers().endSpec().build());
   }
 
-  private static TargetContext context(KubernetesClient client, Consumer<Progress> progress) {
+  private static TargetContext context(
+      KubernetesClient client, ClusterSpec spec, Consumer<Progress> progress) {
     return TargetContext.of(
-        TargetOptions.of(client, Timeout.exact(Duration.ofMinutes(10)), progress));
+        TargetOptions.of(client, Timeout.exact(Duration.ofMinutes(10)), progress),
+        ClusterRef.of(spec));
   }
 
   private static ClusterSpec spec(String name) {

@@ -10,6 +10,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.replica.ReplicaAdmin;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
@@ -71,12 +72,12 @@ class ReplicationThrottleTest {
   }
 
   private static ReplicationThrottle throttle(Optional<DataSize> perSecond) {
-    return new ReplicationThrottle(
-        perSecond,
-        new DeploymentAnnotations(
-            TargetContext.of(
-                TargetOptions.of(API.client(), Timeout.adaptive(Duration.ofMinutes(1)))),
-            PLAN));
+    TargetContext call =
+        TargetContext.of(
+            TargetOptions.of(API.client(), Timeout.adaptive(Duration.ofMinutes(1))),
+            ClusterRef.of(PLAN.spec()));
+    call.admission().hold(() -> {});
+    return new ReplicationThrottle(perSecond, new DeploymentAnnotations(call, PLAN));
   }
 
   @Test
