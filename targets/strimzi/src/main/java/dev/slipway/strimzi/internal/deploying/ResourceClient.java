@@ -151,7 +151,10 @@ public record ResourceClient(KubernetesWriter writer, ApiVersion api, Names name
   }
 
   private GenericKubernetesResource object(Resource resource) {
-    return JsonTrees.toResource(resource.json(), client().getKubernetesSerialization());
+    GenericKubernetesResource object =
+        JsonTrees.toResource(resource.json(), client().getKubernetesSerialization());
+    object.getMetadata().setNamespace(names.namespace());
+    return object;
   }
 
   private void mergeMetadata(Resource resource, Map<String, ?> metadata) {
