@@ -38,7 +38,7 @@ void appliesAndComparesObjects(Http http) throws Exception {
  KubernetesClient client = API.client();
  StrimziDefinitions.install(client, "1.2.0");
  StrimziTarget target = StrimziTarget.of(client);
- runUntil(() -> target.deploy(spec("strimzi", "2Gi")), () -> !client.genericKubernetesResources("kafka.strimzi.io/v1", "Kafka").inNamespace("strimzi").list().getItems().isEmpty());
+ runUntil(() -> target.deploy(spec("strimzi", "2Gi")), () -> !client.genericKubernetesResources("kafka.strimzi.io/v1", "KafkaNodePool").inNamespace("strimzi").list().getItems().isEmpty());
 
  assertThat(target.diff(spec("strimzi", "3Gi")).explain()).contains("2Gi → 3Gi");
  assertThat(target.read("strimzi", "strimzi").spec().kafka().version()).isEqualTo("4.3.1");
