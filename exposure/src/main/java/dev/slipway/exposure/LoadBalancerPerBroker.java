@@ -396,20 +396,17 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   /** Returns the annotations that {@link #annotation} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
-  public Map<String, String> annotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> annotations() {
     return Map.copyOf(annotations);
   }
 
   /** Returns the annotations that {@link #brokerAnnotation} has added, with their placeholders. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
-  public Map<String, String> brokerAnnotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> brokerAnnotations() {
     return brokerAnnotations;
   }
 
   /** Returns the annotations that {@link #bootstrapAnnotation} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
-  public Map<String, String> bootstrapAnnotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> bootstrapAnnotations() {
     return bootstrapAnnotations;
   }
 
@@ -440,20 +437,17 @@ public final class LoadBalancerPerBroker implements ExposureSpec {
   }
 
   /** Returns the load balancer class, if one is set. */
-  @Format(TextFormat.LABEL_KEY)
-  public Optional<String> loadBalancerClass() {
+  @Format(TextFormat.LABEL_KEY) public Optional<String> loadBalancerClass() {
     return loadBalancerClass;
   }
 
   /** Returns the ranges of client addresses that may connect, or an empty list for all. */
-  @Format(TextFormat.CIDR)
-  public List<String> sourceRanges() {
+  @Format(TextFormat.CIDR) public List<String> sourceRanges() {
     return sourceRanges;
   }
 
   /** Returns the requested addresses, or an empty list for any. */
-  @Format(TextFormat.IP_ADDRESS)
-  public List<String> addresses() {
+  @Format(TextFormat.IP_ADDRESS) public List<String> addresses() {
     return addresses;
   }
 

@@ -166,38 +166,32 @@ public final class TlsPassthrough implements ExposureSpec {
   }
 
   /** Returns the namespace of the Gateway, if the routes are TLSRoutes. */
-  @Format(TextFormat.NAMESPACE)
-  public Optional<String> gatewayNamespace() {
+  @Format(TextFormat.NAMESPACE) public Optional<String> gatewayNamespace() {
     return gatewayNamespace;
   }
 
   /** Returns the name of the Gateway, if the routes are TLSRoutes. */
-  @Format(TextFormat.OBJECT_NAME)
-  public Optional<String> gateway() {
+  @Format(TextFormat.OBJECT_NAME) public Optional<String> gateway() {
     return gateway;
   }
 
   /** Returns the name of the Gateway's listener, if one is set. */
-  @Format(TextFormat.OBJECT_NAME)
-  public Optional<String> sectionName() {
+  @Format(TextFormat.OBJECT_NAME) public Optional<String> sectionName() {
     return sectionName;
   }
 
   /** Returns the IngressClass, if the routes are Ingresses. */
-  @Format(TextFormat.OBJECT_NAME)
-  public Optional<String> ingressClass() {
+  @Format(TextFormat.OBJECT_NAME) public Optional<String> ingressClass() {
     return ingressClass;
   }
 
   /** Returns the labels that {@link #label} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
-  public Map<String, String> labels() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public Map<String, String> labels() {
     return labels;
   }
 
   /** Returns the annotations that {@link #annotation} has added. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
-  public Map<String, String> annotations() {
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public Map<String, String> annotations() {
     return annotations;
   }
 

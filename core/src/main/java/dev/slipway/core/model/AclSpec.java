@@ -74,8 +74,7 @@ public abstract class AclSpec {
   public abstract Resource resource();
 
   /** The name of the resource, or {@code *} for all. */
-  @Format(TextFormat.RESOURCE_NAME)
-  public abstract String name();
+  @Format(TextFormat.RESOURCE_NAME) public abstract String name();
 
   /**
    * The choice to cover all resources whose names begin with {@link #name()}. If unspecified, the
@@ -93,8 +92,7 @@ public abstract class AclSpec {
   public abstract List<Operation> denies();
 
   /** The IP address that brokers see for the client. If unspecified, every address. */
-  @Format(TextFormat.IP_ADDRESS)
-  public abstract Optional<String> host();
+  @Format(TextFormat.IP_ADDRESS) public abstract Optional<String> host();
 
   @Value.Check
   AclSpec check() {

@@ -339,8 +339,7 @@ public sealed interface ExposureNeeds {
    */
   record SharedNodePort(
       OptionalInt port,
-      @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
-          Map<String, String> machineLabels)
+      @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) Map<String, String> machineLabels)
       implements ExposureNeeds {
     /** Rejects a port outside 1-65535, normalizes the labels and copies the map. */
     public SharedNodePort {

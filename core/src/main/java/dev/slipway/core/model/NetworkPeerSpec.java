@@ -18,20 +18,16 @@ public abstract class NetworkPeerSpec {
   NetworkPeerSpec() {}
 
   /** The listener to which a client is admitted. If unspecified, the listener {@code client}. */
-  @Format(TextFormat.LISTENER_NAME)
-  public abstract Optional<String> listener();
+  @Format(TextFormat.LISTENER_NAME) public abstract Optional<String> listener();
 
   /** The namespace of the pods. This requires Kubernetes 1.21. If unspecified, any. */
-  @Format(TextFormat.NAMESPACE)
-  public abstract Optional<String> namespace();
+  @Format(TextFormat.NAMESPACE) public abstract Optional<String> namespace();
 
   /** The labels that the namespace of the pods must have. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
-  public abstract Map<String, String> namespaceLabels();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> namespaceLabels();
 
   /** The labels that the pods must have. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
-  public abstract Map<String, String> podLabels();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> podLabels();
 
   @Value.Check
   NetworkPeerSpec check() {

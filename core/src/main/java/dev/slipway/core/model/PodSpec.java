@@ -20,23 +20,19 @@ public abstract class PodSpec {
   PodSpec() {}
 
   /** The labels that are added to each pod. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
-  public abstract Map<String, String> labels();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> labels();
 
   /** The annotations that are added to each pod. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
-  public abstract Map<String, String> annotations();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public abstract Map<String, String> annotations();
 
   /**
    * The environment variables of the server's container. Each value is passed literally: Kubernetes
    * doesn't expand {@code $(NAME)} in it. If unspecified, none. Values are masked in printed texts.
    */
-  @Format(keys = TextFormat.VARIABLE_NAME, value = TextFormat.SECRET)
-  public abstract Map<String, String> environment();
+  @Format(keys = TextFormat.VARIABLE_NAME, value = TextFormat.SECRET) public abstract Map<String, String> environment();
 
   /** The names of the Secrets that are used to pull images. If unspecified, none. */
-  @Format(TextFormat.OBJECT_NAME)
-  public abstract List<String> imagePullSecrets();
+  @Format(TextFormat.OBJECT_NAME) public abstract List<String> imagePullSecrets();
 
   /** The environment variables with values from Secrets and ConfigMaps. If unspecified, none. */
   public abstract List<VariableSpec> variables();
@@ -51,8 +47,7 @@ public abstract class PodSpec {
   public abstract Optional<Duration> gracePeriod();
 
   /** The name of the PriorityClass. If unspecified, the default of the Kubernetes cluster. */
-  @Format(TextFormat.OBJECT_NAME)
-  public abstract Optional<String> priorityClass();
+  @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> priorityClass();
 
   /**
    * The id of the group of the server and its volumes. If unspecified, volumes have the {@linkplain
@@ -73,15 +68,13 @@ public abstract class PodSpec {
   /**
    * The annotations that are added to the PersistentVolumeClaim of each pod. If unspecified, none.
    */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
-  public abstract Map<String, String> claimAnnotations();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public abstract Map<String, String> claimAnnotations();
 
   /**
    * The levels of loggers, by their names, such as {@code DEBUG} for {@code
    * kafka.authorizer.logger}. The root logger is named {@code root}. If unspecified, {@code INFO}.
    */
-  @Format(keys = TextFormat.SETTING_NAME, value = TextFormat.QUANTITY)
-  public abstract Map<String, String> logLevels();
+  @Format(keys = TextFormat.SETTING_NAME, value = TextFormat.QUANTITY) public abstract Map<String, String> logLevels();
 
   /** The choice to log one JSON object in each line. If unspecified, the log is plain text. */
   @Value.Default

@@ -34,8 +34,7 @@ public abstract class SaslSpec {
    */
   @Value.Default
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  @Format(TextFormat.OBJECT_NAME)
-  public String source() {
+  @Format(TextFormat.OBJECT_NAME) public String source() {
     return "";
   }
 
@@ -44,8 +43,7 @@ public abstract class SaslSpec {
    * #mechanisms()}, and exclude a Secret and its users. If unspecified, none.
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  @Format(keys = TextFormat.USER_NAME, value = TextFormat.SECRET)
-  public abstract Map<String, String> passwords();
+  @Format(keys = TextFormat.USER_NAME, value = TextFormat.SECRET) public abstract Map<String, String> passwords();
 
   /** The mechanisms that brokers accept. */
   public abstract List<SaslMechanism> mechanisms();
@@ -54,8 +52,7 @@ public abstract class SaslSpec {
    * The names of the listeners at which clients authenticate: {@code client}, and those for
    * external clients. If unspecified, {@code client} with {@link #passwords()}, and otherwise none.
    */
-  @Format(TextFormat.LISTENER_NAME)
-  public abstract List<String> listeners();
+  @Format(TextFormat.LISTENER_NAME) public abstract List<String> listeners();
 
   /**
    * The users that authenticate with PLAIN. Slipway verifies the listeners for clients as the first

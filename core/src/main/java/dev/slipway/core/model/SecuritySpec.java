@@ -76,8 +76,7 @@ public abstract class SecuritySpec {
    * jwks_uri}. Brokers then read new keys by themselves. An embedded cluster uses only a URL of
    * {@code localhost}. If unspecified, brokers have a copy of the keys from the last deployment.
    */
-  @Format(TextFormat.URL)
-  public abstract Optional<String> signingKeys();
+  @Format(TextFormat.URL) public abstract Optional<String> signingKeys();
 
   /**
    * The stage of a running cluster on Kubernetes between plaintext and secured, from 1 to {@value

@@ -231,26 +231,22 @@ public final class Istio implements MeshSpec {
   }
 
   /** Returns the revision, or an empty result for the default one. */
-  @Format(TextFormat.LABEL_VALUE)
-  public Optional<String> revision() {
+  @Format(TextFormat.LABEL_VALUE) public Optional<String> revision() {
     return revision;
   }
 
   /** Returns the version, or an empty result for 1.10 or later. */
-  @Format(TextFormat.VERSION)
-  public Optional<String> version() {
+  @Format(TextFormat.VERSION) public Optional<String> version() {
     return version;
   }
 
   /** Returns the trust domain. */
-  @Format(TextFormat.TRUST_DOMAIN)
-  public String trustDomain() {
+  @Format(TextFormat.TRUST_DOMAIN) public String trustDomain() {
     return trustDomain;
   }
 
   /** Returns the namespace of the control plane. */
-  @Format(TextFormat.NAMESPACE)
-  public String controlPlane() {
+  @Format(TextFormat.NAMESPACE) public String controlPlane() {
     return controlPlane;
   }
 

@@ -186,14 +186,12 @@ public final class OpenServiceMesh implements MeshSpec {
   }
 
   /** Returns the name of the mesh. */
-  @Format(TextFormat.LABEL_VALUE)
-  public String name() {
+  @Format(TextFormat.LABEL_VALUE) public String name() {
     return name;
   }
 
   /** Returns the namespace of the control plane. */
-  @Format(TextFormat.NAMESPACE)
-  public String controlPlane() {
+  @Format(TextFormat.NAMESPACE) public String controlPlane() {
     return controlPlane;
   }
 
