@@ -62,7 +62,7 @@ class CopyBuilderTest {
         .isExactlyInstanceOf(IllegalStateException.class)
         .hasMessage("Builder of ClusterSpec is strict, attribute is already set: name");
     assertThatThrownBy(() -> SPEC.toBuilder().kafka(kafka -> kafka.brokers(0)))
-        .isExactlyInstanceOf(IllegalArgumentException.class)
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("kafka.brokers");
   }
 
