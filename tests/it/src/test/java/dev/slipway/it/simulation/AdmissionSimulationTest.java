@@ -41,9 +41,6 @@ class AdmissionSimulationTest {
   private static final String DAY = "86400000";
   private static final String MONTH = "2592000000";
 
-  private static final UnaryOperator<ClusterSpec> WITHOUT_RETENTION =
-      spec -> spec.withoutTopic("orders").editTopic("orders", topic -> topic.partitions(3));
-
   private final Simulation simulation = Simulation.start(API.client());
   private final ClusterSpec plain =
       retention(DAY).apply(Layout.COMBINED.spec(simulation.namespace));
@@ -179,7 +176,7 @@ class AdmissionSimulationTest {
   @Test
   void completesInterruptedDeletionOfSetting() {
     deploy(plain);
-    killBeforeKafka(WITHOUT_RETENTION);
+    killBeforeKafka(AdmissionSimulationTest::withoutRetention);
 
     update(new Caller(simulation), spec -> spec.editTopic("other", topic -> {}));
 
@@ -191,16 +188,16 @@ class AdmissionSimulationTest {
     deploy(plain);
     simulation.change("a retention is deleted by hand", () -> settings("orders").remove(RETENTION));
 
-    update(caller, WITHOUT_RETENTION);
+    update(caller, AdmissionSimulationTest::withoutRetention);
 
-    assertThat(caller.target.diff(WITHOUT_RETENTION.apply(plain)).isEmpty()).isTrue();
+    assertThat(caller.target.diff(withoutRetention(plain)).isEmpty()).isTrue();
   }
 
   @Test
   void deploysRemovalOfSettingThatKafkaLacksAlready() {
     deploy(plain);
     simulation.change("a retention is deleted by hand", () -> settings("orders").remove(RETENTION));
-    ClusterSpec next = WITHOUT_RETENTION.apply(plain);
+    ClusterSpec next = withoutRetention(plain);
 
     caller.target.deployApproved(next, caller.target.diff(next).summary().approval()).close();
 
@@ -210,7 +207,7 @@ class AdmissionSimulationTest {
   @Test
   void keepsRemovedSettingThatRisesByHandAfterApproval() {
     deploy(plain);
-    ClusterSpec next = WITHOUT_RETENTION.apply(plain);
+    ClusterSpec next = withoutRetention(plain);
     String approval = caller.target.diff(next).summary().approval();
     caller.before("configmaps/shop-slipway", () -> setByHand("orders", "-1"));
 
@@ -326,6 +323,10 @@ class AdmissionSimulationTest {
 
   private static UnaryOperator<ClusterSpec> retention(String value) {
     return spec -> spec.editTopic("orders", topic -> topic.setting(RETENTION, value));
+  }
+
+  private static ClusterSpec withoutRetention(ClusterSpec spec) {
+    return spec.withoutTopic("orders").editTopic("orders", topic -> topic.partitions(3));
   }
 
   private void update(Caller by, UnaryOperator<ClusterSpec> change, Risk.Kind... risks) {
