@@ -62,11 +62,11 @@ final class ReadValues {
   /** Checks whether a setting was read, and has no dynamic value that a request could delete. */
   boolean isInherited(ConfigResource resource, String name) {
     Set<ConfigEntry.ConfigSource> own =
-        resource.type() == ConfigResource.Type.TOPIC
-            ? Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
-            : Set.of(
+        resource.type() == ConfigResource.Type.BROKER
+            ? Set.of(
                 ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG,
-                ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+                ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)
+            : Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
     return completed(settings.get(resource))
         .map(config -> config.get(name))
         .filter(entry -> !own.contains(entry.source()))
