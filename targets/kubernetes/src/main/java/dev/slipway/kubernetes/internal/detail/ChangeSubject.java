@@ -37,59 +37,39 @@ public sealed interface ChangeSubject {
         ResourceRef.pod(plan.workload(role).orElseThrow().identity().namespace(), pod), role);
   }
 
+  /** A subject that is one Kubernetes object. It is printed without its namespace by default. */
+  sealed interface OfObject extends ChangeSubject {
+    ResourceRef object();
+
+    @Override
+    default String text() {
+      return object().kind() + " " + object().name();
+    }
+
+    @Override
+    default String group() {
+      return object().kind();
+    }
+
+    @Override
+    default Optional<ResourceRef> resource() {
+      return Optional.of(object());
+    }
+  }
+
   /** A Kubernetes object. */
-  record Resource(ResourceRef object) implements ChangeSubject {
+  record Resource(ResourceRef object) implements OfObject {
     @Override
     public String text() {
       return object.toString();
     }
-
-    @Override
-    public String group() {
-      return object.kind();
-    }
-
-    @Override
-    public Optional<ResourceRef> resource() {
-      return Optional.of(object);
-    }
   }
 
   /** A Kubernetes object of a cluster that has only one namespace, which isn't printed. */
-  record LocalResource(ResourceRef object) implements ChangeSubject {
-    @Override
-    public String text() {
-      return object.kind() + " " + object.name();
-    }
+  record LocalResource(ResourceRef object) implements OfObject {}
 
-    @Override
-    public String group() {
-      return object.kind();
-    }
-
-    @Override
-    public Optional<ResourceRef> resource() {
-      return Optional.of(object);
-    }
-  }
-
-  /** A broker, a controller or a ZooKeeper server. */
-  record Node(ResourceRef pod, NodeRole role) implements ChangeSubject {
-    @Override
-    public String text() {
-      return pod.kind() + " " + pod.name();
-    }
-
-    @Override
-    public String group() {
-      return pod.kind();
-    }
-
-    @Override
-    public Optional<ResourceRef> resource() {
-      return Optional.of(pod);
-    }
-  }
+  /** The pod of a broker, a controller or a ZooKeeper server. */
+  record Node(ResourceRef object, NodeRole role) implements OfObject {}
 
   /** A topic, an ACL, a password, or the quotas of an entity. */
   record InKafka(Subject subject) implements ChangeSubject {
