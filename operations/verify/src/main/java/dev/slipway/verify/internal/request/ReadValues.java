@@ -25,6 +25,10 @@ final class ReadValues {
 
   private static final ConfigResource ALL_BROKERS =
       new ConfigResource(ConfigResource.Type.BROKER, "");
+  private static final Set<ConfigEntry.ConfigSource> OF_BROKERS =
+      Set.of(
+          ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG,
+          ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
 
   private final Map<ConfigResource, KafkaFuture<Config>> settings = new ConcurrentHashMap<>();
   private final Map<String, KafkaFuture<TopicDescription>> topics = new ConcurrentHashMap<>();
@@ -61,15 +65,14 @@ final class ReadValues {
 
   /** Checks whether a setting was read, and has no dynamic value that a request could delete. */
   boolean isInherited(ConfigResource resource, String name) {
-    Set<ConfigEntry.ConfigSource> own =
-        resource.type() == ConfigResource.Type.BROKER
-            ? Set.of(
-                ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG,
-                ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)
-            : Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+
     return completed(settings.get(resource))
         .map(config -> config.get(name))
-        .filter(entry -> !own.contains(entry.source()))
+        .filter(
+            entry ->
+                resource.type() == ConfigResource.Type.BROKER
+                    ? !OF_BROKERS.contains(entry.source())
+                    : !TopicReader.isOwn(entry))
         .isPresent();
   }
 
