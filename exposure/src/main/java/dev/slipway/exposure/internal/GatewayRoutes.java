@@ -160,8 +160,11 @@ final class GatewayRoutes implements RouteApi {
             () ->
                 new Way(
                     expression,
-                    Outcome.WORKS,
-                    name + " passes TLS through at port " + listener.text("port"),
+                    Outcome.UNCERTAIN,
+                    name
+                        + " passes TLS through at port "
+                        + listener.text("port")
+                        + "; no connection was tried",
                     ""));
   }
 }

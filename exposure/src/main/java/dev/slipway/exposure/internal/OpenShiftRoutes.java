@@ -75,7 +75,11 @@ final class OpenShiftRoutes implements RouteApi {
   @Override
   public Way check(String expression, ClusterObjects cluster) {
     return cluster.serves(ROUTE)
-        ? new Way(expression, Outcome.WORKS, "the API server has the Routes of OpenShift", "")
+        ? new Way(
+            expression,
+            Outcome.UNCERTAIN,
+            "the API server has the Routes of OpenShift; no connection was tried",
+            "")
         : new Way(
             expression,
             Outcome.NOT_HERE,

@@ -139,12 +139,12 @@ class RouteStatusTest {
     assertThat(outcomes(false, Optional.empty()))
         .containsExactly(Outcome.NOT_HERE, Outcome.NOT_HERE, Outcome.NOT_HERE);
     assertThat(outcomes(true, Optional.empty()))
-        .containsExactly(Outcome.UNCERTAIN, Outcome.UNCERTAIN, Outcome.WORKS);
+        .containsExactly(Outcome.UNCERTAIN, Outcome.UNCERTAIN, Outcome.UNCERTAIN);
     assertThat(outcomes(true, Optional.of(List.of())))
         .startsWith(Outcome.NOT_HERE, Outcome.NOT_HERE);
     assertThat(outcomes(true, gateway("Terminate", "True")))
         .startsWith(Outcome.NOT_HERE, Outcome.UNCERTAIN);
     assertThat(outcomes(true, gateway("Passthrough", "False"))).startsWith(Outcome.UNCERTAIN);
-    assertThat(outcomes(true, gateway("Passthrough", "True"))).startsWith(Outcome.WORKS);
+    assertThat(outcomes(true, gateway("Passthrough", "True"))).startsWith(Outcome.UNCERTAIN);
   }
 }

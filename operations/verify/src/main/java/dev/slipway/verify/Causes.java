@@ -14,13 +14,22 @@ import java.util.stream.Stream;
  * @param results the results of all probes
  * @param listeners the listeners that were checked
  * @param first the listener through which the probes of the whole cluster send their requests
+ * @param external the listeners that are reached at their advertised addresses, and not through
+ *     forwarded ports
  */
-record Causes(List<ProbeResult> results, List<BrokerAddresses> listeners, Optional<String> first) {
+record Causes(
+    List<ProbeResult> results,
+    List<BrokerAddresses> listeners,
+    Optional<String> first,
+    Set<String> external) {
   static final String PROBE_TOPIC = "probe topic";
   static final String SLOW_CLUSTER =
       "brokers respond to other probes, so this request was too slow: a node or this machine is overloaded, or a node has stopped responding";
   static final String SLOW_BROKER =
       "the broker responds to other probes, so this request was too slow: the broker or this machine is overloaded";
+
+  static final String UNREACHABLE =
+      "brokers respond through a forwarded port, so this address can't be reached from here: it is private, a firewall blocks it, or Kubernetes runs in a virtual machine. For clients on this computer, use portForward(); checkExposures() rates the other exposures";
 
   private static final String REGISTRATION = "registration";
   private static final String REPLICATION = "replication";
@@ -51,7 +60,31 @@ record Causes(List<ProbeResult> results, List<BrokerAddresses> listeners, Option
         && results.stream().anyMatch(other -> showsResponseOf(failure.subject(), other))) {
       return withCause(failure, SLOW_BROKER);
     }
-    return failure;
+    return isUnreachable(failure) ? withCause(failure, UNREACHABLE) : failure;
+  }
+
+  /**
+   * Checks whether an external address is silent, although its broker responds at a forwarded one.
+   */
+  private boolean isUnreachable(ProbeResult failure) {
+    if (!List.of(KafkaErrors.NO_BROKER, KafkaErrors.SILENT_BROKER).contains(failure.cause())
+        || listener(failure).filter(external::contains).isEmpty()) {
+      return false;
+    }
+    return listeners.stream()
+        .flatMap(
+            brokers ->
+                brokers.ids().stream().filter(id -> brokers.subject(id).equals(failure.subject())))
+        .anyMatch(this::respondsAtForwardedPort);
+  }
+
+  private boolean respondsAtForwardedPort(int broker) {
+    return listeners.stream()
+        .filter(brokers -> !external.contains(brokers.door().listener()))
+        .anyMatch(
+            brokers ->
+                results.stream()
+                    .anyMatch(other -> showsResponseOf(brokers.subject(broker), other)));
   }
 
   private Optional<String> failedPrerequisite(ProbeResult failure) {

@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
@@ -61,9 +63,17 @@ public final class ClusterVerifier implements Verifier {
 
   private static VerificationReport verify(ClusterPlan plan, Access access, Deadline deadline) {
     ClientLibrary.require();
-    List<Door> doors = access.doors();
-    List<String> notes = notes(plan, doors);
-    List<ProbeResult> results = new ArrayList<>(nothingToCheck(plan, doors));
+    List<Door> all = access.doors();
+    List<String> notes = notes(plan, all);
+    List<ProbeResult> results = new ArrayList<>(nothingToCheck(plan, all));
+    List<ProbeResult> unreachable = NodePortProbe.run(plan, all, deadline);
+    results.addAll(unreachable);
+    List<Door> doors =
+        all.stream()
+            .filter(
+                door ->
+                    unreachable.stream().noneMatch(one -> one.subject().equals(door.listener())))
+            .toList();
     List<Door> permitted = selectPermitted(plan, doors, notes);
     // Read-only probes can retry for half of the time. The other half is for writing and reading
     // records.
@@ -157,9 +167,17 @@ public final class ClusterVerifier implements Verifier {
     }
     List<BrokerAddresses> listeners =
         doors.stream().map(door -> BrokerAddresses.of(plan, door)).toList();
+    Set<String> external =
+        plan.listeners().stream()
+            .filter(ListenerPlan::opensOutside)
+            .map(ListenerPlan::kafkaName)
+            .collect(Collectors.toSet());
     Optional<String> first = permitted.stream().map(Door::listener).findFirst();
     return new VerificationReport(
-        plan.name(), new Causes(results, listeners, first).reconciled(), notes, deadline.elapsed());
+        plan.name(),
+        new Causes(results, listeners, first, external).reconciled(),
+        notes,
+        deadline.elapsed());
   }
 
   /** Returns the notes of the plan, and what can't be verified from this machine. */

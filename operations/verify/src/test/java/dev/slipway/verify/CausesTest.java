@@ -11,6 +11,7 @@ import dev.slipway.core.probe.ProbeResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,16 +37,18 @@ class CausesTest {
   }
 
   @Test
-  void keepsCauseOfUnreachableListener() {
+  void namesUnreachableAddressOfRespondingBroker() {
     assertThat(
             reconciled(
                 passed("registration", "CLIENT of broker 0"),
                 failed("registration", "EXTERNAL of broker 0", NO_BROKER),
                 passed("round trip", "CLIENT of broker 0"),
                 failed("who answers", "EXTERNAL of broker 0", SILENT_BROKER),
+                failed("who answers", "EXTERNAL of broker 1", SILENT_BROKER),
                 failed("round trip", "EXTERNAL", NO_BROKER)))
         .extracting(ProbeResult::cause)
-        .containsExactly("", NO_BROKER, "", SILENT_BROKER, ON_REGISTRATION);
+        .containsExactly(
+            "", Causes.UNREACHABLE, "", Causes.UNREACHABLE, SILENT_BROKER, ON_REGISTRATION);
   }
 
   @Test
@@ -95,7 +98,8 @@ class CausesTest {
             .map(name -> new Door(name, new ListenerSecurity.Plaintext(), addresses))
             .map(listener -> new BrokerAddresses(listener, List.of(0, 1)))
             .toList();
-    return new Causes(List.of(results), listeners, Optional.of("CLIENT")).reconciled();
+    return new Causes(List.of(results), listeners, Optional.of("CLIENT"), Set.of("EXTERNAL"))
+        .reconciled();
   }
 
   private static ProbeResult passed(String probe, String subject) {

@@ -60,7 +60,7 @@ public record WaysIn(String subject, List<Way> ways) {
 
   /** The possible results for an exposure. */
   public enum Outcome {
-    /** The exposure works, as far as can be seen. */
+    /** Addresses of the kind that the exposure uses were reached from this JVM. */
     WORKS("works"),
     /** The exposure depends on facts that this JVM or account can't see. */
     UNCERTAIN("uncertain"),

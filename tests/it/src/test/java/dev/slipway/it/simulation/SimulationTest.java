@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -405,6 +406,36 @@ class SimulationTest {
           .close();
       assertThat(whileKept).hasSize(3).containsOnly(Optional.of("EXTERNAL"));
       assertThat(simulation.listenerAt(old.get(0))).isEmpty();
+    }
+  }
+
+  @Test
+  void warnsOfPrivateLoadBalancerOfNewCluster() throws Exception {
+    try (Simulation simulation = Simulation.start(API.client())) {
+      ClusterSpec spec =
+          cluster(Layout.ZOOKEEPER.spec(simulation.namespace))
+              .expose(loadBalancerPerBroker())
+              .build();
+      simulation.kubernetes.forwardsConnections = false;
+      simulation.kubernetes.assignsAddresses = false;
+      List<String> messages = new CopyOnWriteArrayList<>();
+
+      Future<Optional<RuntimeException>> call =
+          new Caller(simulation)
+              .begin(
+                  target ->
+                      target
+                          .readyWithin(Duration.ofSeconds(40))
+                          .progress(event -> messages.add(event.message()))
+                          .deploy(spec)
+                          .close());
+      Until.met(() -> messages.contains("all pods are ready") || call.isDone());
+      simulation.change("addresses", () -> simulation.kubernetes.assignsAddresses = true);
+
+      assertThat(call.get()).isEmpty();
+      assertThat(messages)
+          .filteredOn(message -> message.contains("load balancer is private"))
+          .hasSize(3);
     }
   }
 

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  *
  * @param distribution the distribution or provider of the cluster
  * @param kubernetesNodes the Kubernetes nodes that accept pods
- * @param answering the addresses of these nodes that accept connections from here
+ * @param answering the addresses of these nodes and of the load balancer that were reached from
+ *     here
  * @param podSecurity the Pod Security level that the brokers' namespace enforces
  * @param balancer the existing Service that shows best whether load balancers get addresses
  * @param installed the name of an installed load balancer implementation

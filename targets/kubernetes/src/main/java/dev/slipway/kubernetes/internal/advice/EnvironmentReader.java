@@ -19,7 +19,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,9 @@ public final class EnvironmentReader {
    *     ports and protocols</a>
    */
   private static final int KUBELET = 10_250;
+
+  /** The last NodePort of the default range. Without a Service, it refuses connections at once. */
+  private static final int NODE_PORT = 32_767;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -91,12 +95,13 @@ public final class EnvironmentReader {
   private ClusterEnvironment readEnvironment(String namespace) {
     Visible<List<Node>> nodes = Visible.of(() -> PagedList.of(client.nodes()));
     Visible<List<MachineFacts>> kubernetesNodes = nodes.map(EnvironmentReader::ready);
+    Visible<LoadBalancerStatus> balancer = balancer();
     return new ClusterEnvironment(
         nodes.value().map(KubernetesDistribution::of).orElse(KubernetesDistribution.UNKNOWN),
         kubernetesNodes,
-        findReachable(kubernetesNodes.value().orElse(List.of())),
+        findReachable(kubernetesNodes.value().orElse(List.of()), balancer.value()),
         podSecurity(namespace),
-        balancer(),
+        balancer,
         installed(),
         Permission.toForwardPorts(version, namespace).stream()
             .allMatch(permission -> permission.isGrantedTo(client)));
@@ -137,7 +142,8 @@ public final class EnvironmentReader {
         .findFirst();
   }
 
-  private Set<String> findReachable(List<MachineFacts> kubernetesNodes) {
+  private Set<String> findReachable(
+      List<MachineFacts> kubernetesNodes, Optional<LoadBalancerStatus> balancer) {
     List<String> addresses =
         Stream.of(
                 ClusterEnvironment.addressesOfAny(kubernetesNodes),
@@ -145,23 +151,30 @@ public final class EnvironmentReader {
             .flatMap(all -> all.stream().limit(MAX_PROBED_NODES))
             .distinct()
             .toList();
-    List<Boolean> answers =
-        requests.atOnce(
-            addresses.stream()
-                .<Supplier<Boolean>>map(address -> () -> isReachable(address))
-                .toList());
-    return IntStream.range(0, addresses.size())
-        .filter(answers::get)
-        .mapToObj(addresses::get)
-        .collect(Collectors.toSet());
+    List<Supplier<Optional<String>>> attempts = new ArrayList<>();
+    addresses.forEach(
+        address ->
+            attempts.add(() -> Optional.of(address).filter(EnvironmentReader::isReachableNode)));
+    balancer.ifPresent(
+        one ->
+            attempts.add(
+                () -> one.address().filter(address -> connect(address, one.port()).isEmpty())));
+    return requests.atOnce(attempts).stream().flatMap(Optional::stream).collect(Collectors.toSet());
   }
 
-  private static boolean isReachable(String address) {
+  /** Checks whether the kubelet accepts a connection, and no firewall drops those to NodePorts. */
+  private static boolean isReachableNode(String address) {
+    return connect(address, KUBELET).isEmpty()
+        && connect(address, NODE_PORT).filter(SocketTimeoutException.class::isInstance).isEmpty();
+  }
+
+  /** Opens and closes a connection, and returns the error if that fails. */
+  private static Optional<IOException> connect(String address, int port) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address, KUBELET), Math.toIntExact(TIMEOUT.toMillis()));
-      return true;
+      socket.connect(new InetSocketAddress(address, port), Math.toIntExact(TIMEOUT.toMillis()));
+      return Optional.empty();
     } catch (IOException e) {
-      return false;
+      return Optional.of(e);
     }
   }
 }

@@ -99,12 +99,13 @@ final class ExposureAdvisor {
       if (needs.hostSource().isPresent()) {
         return needs.hostSource().get() instanceof HostSource.OfNodes
             ? atAnyNode()
-            : works("if the configured addresses lead to the brokers");
+            : uncertain("it works if the configured addresses lead to the brokers", "");
       }
-      return works(
+      return uncertain(
           needs.clientNamespace().isPresent()
-              ? "for pods in every namespace, by DNS names in an existing one"
-              : "for pods in every namespace; for external clients only with a route to Services");
+              ? "it is for pods in every namespace, by DNS names in an existing one"
+              : "it is for pods in every namespace; external clients need a route to Services",
+          "");
     }
 
     private Way atAnyNode() {
@@ -123,9 +124,15 @@ final class ExposureAdvisor {
       if (other.address().isEmpty()) {
         return uncertain("Service " + other.service() + " waits for an address too", balancers());
       }
+      String seen = "Service " + other.service() + " has address " + other.address().get();
+      if (!site.answering().contains(other.address().get())) {
+        return uncertain(
+            seen + ", which is not reachable from here",
+            "run this check where the clients are, or use portForward()");
+      }
       return way(
           Outcome.WORKS,
-          "Service " + other.service() + " has address " + other.address().get(),
+          seen + ", which is reachable from here",
           other
               .loadBalancerClass()
               .map(name -> "set loadBalancerClass(\"" + name + "\"), as this Service does")
@@ -138,13 +145,17 @@ final class ExposureAdvisor {
      */
     private Way firstBalancer() {
       return switch (site.distribution()) {
-        case K3S -> works("k3s assigns addresses of its nodes; the brokers differ by port");
+        case K3S ->
+            worst(
+                works("k3s assigns addresses of its nodes; the brokers differ by port"),
+                reached(ClusterEnvironment::addressesOfAny));
         case DOCKER_DESKTOP ->
-            works("Docker Desktop assigns localhost; the brokers differ by port");
+            uncertain("Docker Desktop assigns localhost, but no Service was found to try it", "");
         case AWS, GOOGLE_CLOUD, AZURE ->
-            works(
+            uncertain(
                 site.distribution().words()
-                    + " provides load balancers, but no Service with one was found");
+                    + " provides load balancers, but no Service with one was found",
+                "");
         case MINIKUBE, OTHER_PROVIDER ->
             uncertain("no Service with an assigned address was found", balancers());
         case KIND, UNKNOWN ->
@@ -224,10 +235,14 @@ final class ExposureAdvisor {
         case KIND ->
             notHere(
                 inside,
-                "map ports by kind's extraPortMappings, and use"
+                "use portForward(), or map ports by kind's extraPortMappings and use"
                     + " nodePortPerBroker().from(...).host(\"localhost\")");
-        case MINIKUBE, DOCKER_DESKTOP -> notHere(inside, "use loadBalancerPerBroker()");
-        default -> uncertain(seen, "open the firewall, or run this check where the clients are");
+        case MINIKUBE, DOCKER_DESKTOP ->
+            notHere(inside, "use portForward() or loadBalancerPerBroker()");
+        default ->
+            uncertain(
+                seen,
+                "open the firewall, run this check where the clients are, or use portForward()");
       };
     }
 

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.listener;
 
 import dev.slipway.core.internal.sasl.SaslUsers;
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.plan.AddressSource;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -21,6 +22,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,22 +40,28 @@ public final class AddressVerifier {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration FIRST_TIMEOUT = Duration.ofMillis(100);
+  private static final Duration LOAD_BALANCERS = Duration.ofMinutes(2);
 
   private final NodeRequests nodes;
   private final ClusterPlan plan;
   private final ProgressTracker tracker;
 
+  /** The wait for load balancers that replace no working address, which all brokers share. */
+  private final Deadline forLoadBalancers;
+
   public AddressVerifier(KubernetesAccess access, ProgressTracker tracker) {
     this.nodes = access.nodes();
     this.plan = access.plan();
     this.tracker = tracker;
+    this.forLoadBalancers =
+        Deadline.exact(Collections.min(List.of(LOAD_BALANCERS, tracker.left().dividedBy(2))));
   }
 
   /**
-   * Waits until each new address of a broker leads to that broker. Addresses of load balancers are
-   * always verified, because they work only some time after they are assigned. Any other address is
-   * verified only if the one that it replaces can be reached from here. This keeps a working
-   * address from being replaced by one that doesn't work.
+   * Waits until each new address of a broker leads to that broker, if the one that it replaces can
+   * be reached from here. This keeps a working address from being replaced by one that doesn't
+   * work. Any other address of a load balancer is awaited for a limited time: it works only some
+   * time after it is assigned, but never from here if the load balancer is private.
    *
    * @throws NotReadyException if an address does not lead to the broker in time
    */
@@ -69,10 +77,11 @@ public final class AddressVerifier {
           || address.get().toString().equals(now.advertised().get(name))) {
         continue;
       }
-      if (listener.advertised().source() == AddressSource.LOAD_BALANCER
-          || replaced(name, now, wanted)
-              .anyMatch(old -> whyNot(broker, planned, old, RESPONSE_TIMEOUT, true).isEmpty())) {
+      if (replaced(broker, name, now, wanted)
+          .anyMatch(old -> whyNot(broker, planned, old, RESPONSE_TIMEOUT, true).isEmpty())) {
         prove(broker, planned, address.get(), true);
+      } else if (listener.advertised().source() == AddressSource.LOAD_BALANCER) {
+        awaitLoadBalancer(broker, planned, address.get());
       }
     }
   }
@@ -189,7 +198,7 @@ public final class AddressVerifier {
           .isPresent()) {
         BrokerListeners wanted =
             BrokerListeners.of(plan.broker(broker).config().described()::value).orElseThrow();
-        return replaced(listener.kafkaName(), now.getValue(), wanted)
+        return replaced(broker, listener.kafkaName(), now.getValue(), wanted)
             .anyMatch(old -> whyNot(broker, listener, old, RESPONSE_TIMEOUT, false).isEmpty());
       }
     }
@@ -226,10 +235,16 @@ public final class AddressVerifier {
    * Returns the addresses that the broker currently advertises for this listener, and those of
    * listeners that are about to be removed.
    */
-  private static Stream<Endpoint> replaced(
-      String name, BrokerListeners now, BrokerListeners wanted) {
+  private Stream<Endpoint> replaced(
+      int broker, String name, BrokerListeners now, BrokerListeners wanted) {
     return now.advertised().entrySet().stream()
         .filter(old -> old.getKey().equals(name) || !wanted.bound().containsKey(old.getKey()))
+
+        // A broker advertises the name of its pod until its load balancer has an address.
+        .filter(
+            old ->
+                !(old.getKey().equals(name)
+                    && Endpoint.parse(old.getValue()).host().equals(plan.broker(broker).host())))
         .map(Map.Entry::getValue)
         .map(Endpoint::parse);
   }
@@ -252,19 +267,7 @@ public final class AddressVerifier {
 
   private void prove(
       int broker, ListenerPlan listener, Endpoint address, boolean identifies, String stateAndFix) {
-    Iterator<Duration> timeout =
-        Stream.iterate(
-                FIRST_TIMEOUT,
-                last ->
-                    last.compareTo(RESPONSE_TIMEOUT) < 0 ? last.multipliedBy(2) : RESPONSE_TIMEOUT)
-            .iterator();
-    Optional<String> why =
-        tracker
-            .deadline()
-            .poll(
-                Duration.ofMillis(50),
-                () -> whyNot(broker, listener, address, timeout.next(), identifies),
-                Optional::isEmpty);
+    Optional<String> why = await(broker, listener, address, identifies, tracker.deadline());
     if (why.isPresent()) {
       throw new NotReadyException(
           FailureCode.ADDRESS_UNAVAILABLE,
@@ -279,6 +282,30 @@ public final class AddressVerifier {
               + stateAndFix,
           List.of());
     }
+  }
+
+  private void awaitLoadBalancer(int broker, ListenerPlan listener, Endpoint address) {
+    await(broker, listener, address, true, forLoadBalancers)
+        .ifPresent(
+            why ->
+                tracker.warn(
+                    "advertise",
+                    "broker %d advertises %s, which does not lead to it from here: %s. That is expected if the load balancer is private; call verify() where the clients are"
+                        .formatted(broker, address, why)));
+  }
+
+  private Optional<String> await(
+      int broker, ListenerPlan listener, Endpoint address, boolean identifies, Deadline limit) {
+    Iterator<Duration> timeout =
+        Stream.iterate(
+                FIRST_TIMEOUT,
+                last ->
+                    last.compareTo(RESPONSE_TIMEOUT) < 0 ? last.multipliedBy(2) : RESPONSE_TIMEOUT)
+            .iterator();
+    return limit.poll(
+        Duration.ofMillis(50),
+        () -> whyNot(broker, listener, address, timeout.next(), identifies),
+        Optional::isEmpty);
   }
 
   /**

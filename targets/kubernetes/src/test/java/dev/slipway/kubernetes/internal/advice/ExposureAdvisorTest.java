@@ -132,12 +132,12 @@ class ExposureAdvisorTest {
         .hasToString(
             """
             3 brokers in namespace orders
-              clusterIpPerBroker()     works      for pods in every namespace; for external clients only with a route to Services
-              given(...)               works      if the configured addresses lead to the brokers
               hostPort()               uncertain  this account may not list Kubernetes nodes
                                                   fix: grant 'list' of nodes; a deployment does not require it
               sharedNodePort()         uncertain  this account may not list Kubernetes nodes
                                                   fix: grant 'list' of nodes; a deployment does not require it
+              clusterIpPerBroker()     uncertain  it is for pods in every namespace; external clients need a route to Services
+              given(...)               uncertain  it works if the configured addresses lead to the brokers
               loadBalancerPerBroker()  uncertain  this account may not check whether other Services have an address
                                                   fix: grant 'list' of services in all namespaces
               nodePortPerBroker()      not here   brokers would advertise addresses of Kubernetes nodes, which this account may not list
@@ -151,10 +151,10 @@ class ExposureAdvisorTest {
     "K3S, WORKS, the brokers differ by port",
     "KIND, NOT_HERE, run cloud-provider-kind",
     "MINIKUBE, UNCERTAIN, run 'minikube tunnel'",
-    "DOCKER_DESKTOP, WORKS, localhost",
-    "AWS, WORKS, AWS provides load balancers",
-    "GOOGLE_CLOUD, WORKS, Google Cloud provides load balancers",
-    "AZURE, WORKS, Azure provides load balancers",
+    "DOCKER_DESKTOP, UNCERTAIN, localhost",
+    "AWS, UNCERTAIN, AWS provides load balancers",
+    "GOOGLE_CLOUD, UNCERTAIN, Google Cloud provides load balancers",
+    "AZURE, UNCERTAIN, Azure provides load balancers",
     "OTHER_PROVIDER, UNCERTAIN, ask the administrator",
     "UNKNOWN, NOT_HERE, install a load balancer"
   })
@@ -176,18 +176,26 @@ class ExposureAdvisorTest {
     environment.distribution = distribution;
     environment.loadBalancer =
         Visible.there(
-            new LoadBalancerStatus("shop/web", Optional.of("192.0.2.7"), Optional.empty()));
+            new LoadBalancerStatus("shop/web", Optional.of("192.0.2.7"), 443, Optional.empty()));
+    assertThat(environment.rating(LOAD_BALANCER).outcome()).isEqualTo(Outcome.UNCERTAIN);
+    assertThat(environment.rating(LOAD_BALANCER).fix()).contains("portForward()");
+
+    environment.reachableAddresses = Set.of("192.0.2.7");
     assertThat(environment.rating(LOAD_BALANCER))
         .isEqualTo(
-            new Way(LOAD_BALANCER, Outcome.WORKS, "Service shop/web has address 192.0.2.7", ""));
+            new Way(
+                LOAD_BALANCER,
+                Outcome.WORKS,
+                "Service shop/web has address 192.0.2.7, which is reachable from here",
+                ""));
 
     environment.loadBalancer =
         Visible.there(
-            new LoadBalancerStatus("shop/web", Optional.of("192.0.2.7"), Optional.of("vpn")));
+            new LoadBalancerStatus("shop/web", Optional.of("192.0.2.7"), 443, Optional.of("vpn")));
     assertThat(environment.rating(LOAD_BALANCER).fix()).contains("loadBalancerClass(\"vpn\")");
 
     environment.loadBalancer =
-        Visible.there(new LoadBalancerStatus("shop/web", Optional.empty(), Optional.empty()));
+        Visible.there(new LoadBalancerStatus("shop/web", Optional.empty(), 443, Optional.empty()));
     assertThat(environment.rating(LOAD_BALANCER).outcome()).isEqualTo(Outcome.UNCERTAIN);
   }
 
@@ -203,7 +211,7 @@ class ExposureAdvisorTest {
     // Cloud providers use Cilium for other purposes than load balancers.
     environment.distribution = KubernetesDistribution.GOOGLE_CLOUD;
     environment.installedLoadBalancer = Optional.of("Cilium");
-    assertThat(environment.rating(LOAD_BALANCER).outcome()).isEqualTo(Outcome.WORKS);
+    assertThat(environment.rating(LOAD_BALANCER).reason()).startsWith("Google Cloud provides");
   }
 
   @ParameterizedTest
@@ -222,8 +230,10 @@ class ExposureAdvisorTest {
 
     for (String exposure : List.of(NODE_PORT, HOST_PORT, SHARED_NODE_PORT)) {
       assertThat(environment.rating(exposure).outcome()).isEqualTo(outcome);
-      assertThat(environment.rating(exposure).fix()).contains(expectedText);
+      assertThat(environment.rating(exposure).fix()).contains(expectedText, "portForward()");
     }
+    environment.distribution = KubernetesDistribution.K3S;
+    assertThat(environment.rating(LOAD_BALANCER).outcome()).isEqualTo(Outcome.UNCERTAIN);
   }
 
   /**

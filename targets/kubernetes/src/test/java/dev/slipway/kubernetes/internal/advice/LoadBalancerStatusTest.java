@@ -43,12 +43,13 @@ class LoadBalancerStatusTest {
     Service ofDefaultClass = serviceWithAddress("web", "192.0.2.7").build();
 
     assertThat(LoadBalancerStatus.mostSpecific(List.of(waiting, ofOtherClass, ofDefaultClass)))
-        .hasValue(new LoadBalancerStatus("shop/web", Optional.of("192.0.2.7"), Optional.empty()));
+        .hasValue(
+            new LoadBalancerStatus("shop/web", Optional.of("192.0.2.7"), 0, Optional.empty()));
     assertThat(LoadBalancerStatus.mostSpecific(List.of(waiting, ofOtherClass)))
         .hasValue(
-            new LoadBalancerStatus("shop/vpn", Optional.of("100.64.0.7"), Optional.of("vpn")));
+            new LoadBalancerStatus("shop/vpn", Optional.of("100.64.0.7"), 0, Optional.of("vpn")));
     assertThat(LoadBalancerStatus.mostSpecific(List.of(waiting)))
-        .hasValue(new LoadBalancerStatus("shop/waiting", Optional.empty(), Optional.empty()));
+        .hasValue(new LoadBalancerStatus("shop/waiting", Optional.empty(), 0, Optional.empty()));
   }
 
   @Test
