@@ -52,6 +52,7 @@ class NetworkPoliciesClusterTest {
                 .endMetadata()
                 .withNewSpec()
                 .withNewPodSelector()
+                .addToMatchLabels("app", "other")
                 .endPodSelector()
                 .endSpec()
                 .build())
@@ -80,6 +81,7 @@ class NetworkPoliciesClusterTest {
 
     try (KubernetesDeployment kafka = real.target().deploy(moved)) {
       assertThat(policies()).hasSize(3);
+      PolicyEnforcement.assertVerified(kafka, real, 2);
       assertThat(kafka.deletion().explain())
           .contains("NetworkPolicy policed/policed-zookeeper-ingress")
           .doesNotContain("policed/own");

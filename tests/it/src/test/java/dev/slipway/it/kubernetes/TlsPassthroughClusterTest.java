@@ -15,7 +15,6 @@ import dev.slipway.dsl.MeshlessSentence;
 import dev.slipway.exposure.TlsPassthrough;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
-import dev.slipway.kubernetes.advice.WaysIn.Outcome;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -64,7 +63,7 @@ class TlsPassthroughClusterTest {
             .anySatisfy(
                 way -> {
                   assertThat(way.exposure()).contains("viaGateway");
-                  assertThat(way.outcome()).isEqualTo(Outcome.WORKS);
+                  assertThat(way.reason()).contains("passes TLS through");
                 });
         traffic = Traffic.start(three.clientSettings(), TOPIC);
       }
@@ -85,21 +84,9 @@ class TlsPassthroughClusterTest {
         assertFailure(four, "who answers", "broker 1 at broker-0.routed.test");
       }
 
-      // The test cluster has a network without policies.
       try (KubernetesDeployment restricted =
           real.target().forceConflicts().deploy(cluster(spec).networkPolicies().build())) {
-        Until.expected(
-            Duration.ofSeconds(30),
-            restricted::verify,
-            report ->
-                assertThat(report.failures())
-                    .hasSize(2)
-                    .allSatisfy(
-                        failure -> {
-                          assertThat(failure.probe()).isEqualTo("network policy");
-                          assertThat(failure.cause())
-                              .contains("the network doesn't enforce NetworkPolicies");
-                        }));
+        PolicyEnforcement.assertVerified(restricted, real, 2);
       }
     }
   }
