@@ -424,9 +424,8 @@ public interface ClusterAdmin extends AutoCloseable {
     public String toString() {
       return replicas
           + (replicas == 1 ? " replica" : " replicas")
-          + " and "
-          + ((bytes + (1 << 20) - 1) >> 20)
-          + " MiB to catch up";
+          + (bytes > 0 ? " and " + ((bytes + (1 << 20) - 1) >> 20) + " MiB" : "")
+          + " to catch up";
     }
   }
 }

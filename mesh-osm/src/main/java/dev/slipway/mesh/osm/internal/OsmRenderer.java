@@ -28,7 +28,9 @@ import java.util.stream.Stream;
  */
 public final class OsmRenderer implements MeshRenderer<OpenServiceMesh> {
   /** Creates a renderer; called by {@link java.util.ServiceLoader}. */
-  public OsmRenderer() {}
+  public OsmRenderer() {
+    OsmResources.acceptAlphaVersions();
+  }
 
   @Override
   public Class<OpenServiceMesh> specType() {

@@ -1,6 +1,8 @@
 package dev.slipway.mesh.osm.internal;
 
 import dev.slipway.core.facts.ServedKind;
+import dev.slipway.kubernetes.internal.library.UnstableVersions;
+import dev.slipway.mesh.osm.OpenServiceMesh;
 import dev.slipway.mesh.osm.smi.SmiTcpRoute;
 import dev.slipway.mesh.osm.smi.TrafficTarget;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -13,5 +15,18 @@ final class OsmResources {
   static Stream<ServedKind> all() {
     return Stream.of(SmiTcpRoute.class, TrafficTarget.class)
         .map(kind -> new ServedKind(HasMetadata.getApiVersion(kind), HasMetadata.getKind(kind)));
+  }
+
+  /**
+   * Avoids fabric8's warnings about these kinds and the MeshConfig, which have no stable version.
+   */
+  static void acceptAlphaVersions() {
+    Stream.of(SmiTcpRoute.class, TrafficTarget.class)
+        .forEach(
+            kind ->
+                UnstableVersions.accept(HasMetadata.getPlural(kind), HasMetadata.getVersion(kind)));
+    Stream.of(OpenServiceMesh.OSM, OpenServiceMesh.FSM)
+        .forEach(
+            mesh -> UnstableVersions.accept("meshconfigs", OsmLabels.of(mesh).configVersion()));
   }
 }

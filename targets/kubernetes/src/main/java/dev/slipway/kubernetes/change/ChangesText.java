@@ -2,8 +2,10 @@ package dev.slipway.kubernetes.change;
 
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.warning.WarningTexts;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
+import dev.slipway.kubernetes.internal.detail.ChangeSubject.Part;
 import dev.slipway.kubernetes.internal.detail.DetailedList;
 import dev.slipway.kubernetes.internal.detail.OptionChange;
 import dev.slipway.kubernetes.internal.detail.RiskDetails;
@@ -172,7 +174,8 @@ final class ChangesText {
       parts.add(
           Quantities.count(
                   summary.restarts() > 0 ? summary.restarts() : count(Action.RESTART), "pod")
-              + " to restart");
+              + " to restart"
+              + (restartsRepeatedly() ? " (some more than once)" : ""));
     }
     if (count(Action.REFUSE) > 0) {
       parts.add(count(Action.REFUSE) + " refused");
@@ -181,6 +184,25 @@ final class ChangesText {
       parts.add(Quantities.count(summary.risks().size(), "risk"));
     }
     return "Total: " + String.join(", ", parts) + ".";
+  }
+
+  /** Checks whether a later stage restarts brokers that another step restarts, too. */
+  private boolean restartsRepeatedly() {
+    return changes.steps().stream()
+            .filter(
+                step ->
+                    ChangeLine.of(step).stream()
+                        .anyMatch(
+                            line -> line.action() == Action.RESTART && hasBrokers(line.subject())))
+            .count()
+        > 1;
+  }
+
+  private static boolean hasBrokers(ChangeSubject subject) {
+    return subject instanceof ChangeSubject.Node node
+        ? node.role() == NodeRole.BROKER
+        : List.of(Part.NODES, Part.BROKERS, Part.MIGRATING_BROKERS).stream()
+            .anyMatch(subject::equals);
   }
 
   private long count(Action action) {

@@ -219,7 +219,7 @@ class ProductionClusterTest {
       Until.met(
           () ->
               restart.isDone()
-                  || messages.stream().anyMatch(message -> message.endsWith("MiB to catch up")));
+                  || messages.stream().anyMatch(message -> message.endsWith(" to catch up")));
       assertThat(restart).isNotDone();
       assertThat(messages)
           .contains("restarting broker 1 of 3")

@@ -152,6 +152,16 @@ final class EntityChanges {
     return topics.selection().skipped();
   }
 
+  /** Returns what {@link #applyTopics} has done to a topic, as the end of a sentence. */
+  String outcome(String topic) {
+    List<Delta> own =
+        topics.deltas().stream().filter(change -> change.subject().name().equals(topic)).toList();
+    if (own.isEmpty()) {
+      return "is up to date";
+    }
+    return own.stream().anyMatch(KafkaChanges::createsTopic) ? "is created" : "is changed";
+  }
+
   /** Returns the topics whose replicas move. */
   Set<String> moved() {
     return names(change -> change.path().equals(Subject.Topic.REPLICAS));

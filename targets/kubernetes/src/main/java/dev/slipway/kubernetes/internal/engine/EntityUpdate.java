@@ -277,7 +277,10 @@ final class EntityUpdate {
       tracker.beginAnew();
     }
     all.topicsIn(plan)
-        .forEach(topic -> tracker.report("topics", "topic " + topic.name() + " is up to date"));
+        .forEach(
+            topic ->
+                tracker.report(
+                    "topics", "topic " + topic.name() + " " + inKafka.outcome(topic.name())));
   }
 
   private void applyUsers(
@@ -290,7 +293,7 @@ final class EntityUpdate {
     security(access.plan())
         .updateUsers(users, access, issued -> inKafka.applyUsers(issued, context.tracker().left()));
     objects.deleteSecrets(users);
-    users.forEach(user -> context.tracker().report("security", "user " + user + " is up to date"));
+    users.forEach(user -> context.tracker().report("security", "user " + user + " is applied"));
   }
 
   private void forgetRecords(Entities all, PendingUpdate others) {

@@ -5,6 +5,7 @@
       "dev.slipway.bitnami.*",
       "dev.slipway.k3s.*",
       "dev.slipway.mesh.istio.*",
+      "dev.slipway.mesh.osm.*",
       "dev.slipway.strimzi.*"
     })
 @NullMarked
