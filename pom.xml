@@ -443,8 +443,8 @@
                   <!-- A misspelled tag would run no test, and the build would succeed. -->
                   <requireProperty>
                     <property>groups</property>
-                    <regex>(?=.*(none|any|thorough|api-server|cluster|mesh|docker|strimzi))(none\(\)|any\(\)|thorough|api-server|cluster|mesh|docker|strimzi|repeat|soak|[,|&amp;!() ])+</regex>
-                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, api-server, cluster, mesh, docker and strimzi; repeat and soak may follow after a comma); see docs/CONTRIBUTING.md</regexMessage>
+                    <regex>(?=.*(none|any|thorough|api-server|cluster|mesh|docker|strimzi|osm))(none\(\)|any\(\)|thorough|api-server|cluster|mesh|docker|strimzi|osm|repeat|soak|[,|&amp;!() ])+</regex>
+                    <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, api-server, cluster, mesh, docker, strimzi and osm; repeat and soak may follow after a comma); see docs/CONTRIBUTING.md</regexMessage>
                   </requireProperty>
                   <dependencyConvergence/>
                   <banDuplicatePomDependencyVersions/>

@@ -32,7 +32,8 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, delete]
-# To change the cluster's labels and annotations without a restart, and to renew certificates at once.
+# To change the cluster's labels and annotations without a restart, to renew certificates at once,
+# and to stop a broker before its sidecar in Open Service Mesh.
 - apiGroups: [""]
   resources: [pods]
   verbs: [patch]

@@ -45,14 +45,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # A change runs the plain parts. The weekly run and a run by hand have the manual, the exposures, Istio and the mutation tests.
+        # A change runs the plain parts. The weekly run and a run by hand have the manual, the exposures, the meshes and the mutation tests.
         part: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-          && '["readme", "thorough", "api-server", "journeys"]' || '["manual", "exposures", "mesh", "mutations"]') }}
+          && '["readme", "thorough", "api-server", "journeys"]' || '["manual", "exposures", "mesh", "osm", "mutations"]') }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     env:
-      NEEDS_CLUSTER: ${{ contains(fromJSON('["journeys", "exposures", "mesh"]'), matrix.part) }}
+      NEEDS_CLUSTER: ${{ contains(fromJSON('["journeys", "exposures", "mesh", "osm"]'), matrix.part) }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -82,6 +82,12 @@ jobs:
         run: |
           gh release download 1.31.0 --repo istio/istio --pattern 'istioctl-*-linux-amd64.tar.gz' --output - | tar -xz -C "$RUNNER_TEMP"
           echo "ISTIOCTL=$RUNNER_TEMP/istioctl" >>"$GITHUB_ENV"
+      - name: Install Open Service Mesh
+        if: matrix.part == 'osm'
+        run: >-
+          helm install osm osm --repo https://openservicemesh.github.io/osm --version 1.2.4
+          --kubeconfig "$SLIPWAY_TEST_KUBECONFIG" --namespace osm-system --create-namespace --wait --timeout 10m
+          --set osm.osmController.resource.requests.cpu=0.1,osm.injector.resource.requests.cpu=0.1,osm.osmBootstrap.resource.requests.cpu=0.1
       - run: .ci/run ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4

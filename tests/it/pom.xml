@@ -26,7 +26,7 @@
          have @Isolated. The longest classes have @Order, so that none runs alone at the end. -->
     <tests.parallelism>3</tests.parallelism>
     <!-- The tests of the execution on-kubernetes. Those with the tag hosts-file need the names in that file. -->
-    <tests.on-kubernetes>(api-server | cluster | mesh) &amp; !hosts-file</tests.on-kubernetes>
+    <tests.on-kubernetes>(api-server | cluster | mesh | osm) &amp; !hosts-file</tests.on-kubernetes>
   </properties>
 
   <dependencies>

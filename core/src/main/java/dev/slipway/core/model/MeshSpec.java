@@ -26,6 +26,14 @@ public interface MeshSpec {
     return kind();
   }
 
+  /**
+   * Returns whether the sidecar exits as soon as its pod is deleted, while the broker still needs
+   * it. Slipway then stops each broker before it deletes the pod. If not overridden, {@code false}.
+   */
+  default boolean sidecarEndsWithPod() {
+    return false;
+  }
+
   /** Returns the restrictions that this mesh imposes on pods, ports and service accounts. */
   MeshRules rules();
 }

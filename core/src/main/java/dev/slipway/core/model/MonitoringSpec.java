@@ -93,6 +93,12 @@ public abstract class MonitoringSpec {
     return false;
   }
 
+  /**
+   * The Kubernetes nodes on which Prometheus and the lag exporter may run, such as tainted ones. If
+   * unspecified, any without a taint.
+   */
+  public abstract Optional<PlacementSpec> placement();
+
   @Value.Check
   MonitoringSpec check() {
     return SpecAttribute.normalize(this, ImmutableMonitoringSpec.builder());
@@ -123,6 +129,7 @@ public abstract class MonitoringSpec {
         .unless(false, "operator", operator())
         .list("scrapers", scrapers())
         .unless(false, "scrapedFromOutside", scrapedFromOutside())
+        .optional("placement", placement())
         .toString();
   }
 
@@ -197,6 +204,16 @@ public abstract class MonitoringSpec {
      */
     default Builder scrapedFromOutside() {
       return scrapedFromOutside(true);
+    }
+
+    /** Sets {@link MonitoringSpec#placement()}. */
+    Builder placement(PlacementSpec placement);
+
+    /** Sets {@link MonitoringSpec#placement()}. */
+    default Builder placement(Consumer<? super PlacementSpec.Builder> described) {
+      PlacementSpec.Builder placement = PlacementSpec.builder();
+      described.accept(placement);
+      return placement(placement.build());
     }
 
     /** Builds the value. */

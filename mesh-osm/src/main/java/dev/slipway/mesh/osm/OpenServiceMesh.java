@@ -222,6 +222,11 @@ public final class OpenServiceMesh implements MeshSpec {
   }
 
   @Override
+  public boolean sidecarEndsWithPod() {
+    return true;
+  }
+
+  @Override
   public MeshRules rules() {
     // pkg/constants/constants.go: Envoy's admin, outbound, inbound and Prometheus ports, then those
     // to which probes are rewritten (liveness, readiness, startup, TCP).

@@ -40,7 +40,7 @@ spec:
         - "--storage.tsdb.path=/prometheus"
         - "--storage.tsdb.retention.time=15d"
         - "--web.listen-address=:9090"
-        image: "prom/prometheus:v2.42.0"
+        image: "docker.io/prom/prometheus:v2.42.0"
         imagePullPolicy: "IfNotPresent"
         name: "prometheus"
         ports:

@@ -77,7 +77,11 @@ spec:
           value: "/tmp/logs"
         - name: "TZ"
           value: "UTC"
-        image: "apache/kafka:3.8.1"
+        - name: "SLIPWAY_GRACE_SECONDS"
+          value: "120"
+        - name: "KAFKA_JMX_OPTS"
+          value: "-Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false"
+        image: "docker.io/apache/kafka:3.8.1"
         imagePullPolicy: "IfNotPresent"
         name: "broker"
         ports:

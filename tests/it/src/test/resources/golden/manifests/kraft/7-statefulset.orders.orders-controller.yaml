@@ -79,7 +79,11 @@ spec:
             \ -Dagent.members=/etc/slipway/members -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=0"
         - name: "LOG_DIR"
           value: "/tmp/logs"
-        image: "apache/kafka:3.9.2"
+        - name: "KAFKA_JMX_OPTS"
+          value: "-Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false"
+        - name: "KAFKA_HEAP_OPTS"
+          value: "-XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=1g"
+        image: "docker.io/apache/kafka:3.9.2"
         imagePullPolicy: "IfNotPresent"
         name: "controller"
         ports:

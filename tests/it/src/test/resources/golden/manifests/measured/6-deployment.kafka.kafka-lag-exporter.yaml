@@ -41,7 +41,7 @@ spec:
         - "--web.listen-address=:9308"
         - "--group.filter=shop-.*"
         - "--topic.filter=orders"
-        image: "danielqsj/kafka-exporter:v1.9.0"
+        image: "docker.io/danielqsj/kafka-exporter:v1.9.0"
         imagePullPolicy: "IfNotPresent"
         name: "lag-exporter"
         ports:

@@ -22,8 +22,8 @@ spec:
   template:
     metadata:
       annotations:
-        slipway.dev/config-hash: "cf4d04d5e2ab"
-        slipway.dev/node-hashes: "kafka-prometheus-0=cf4d04d5e2ab"
+        slipway.dev/config-hash: "1f61745168b0"
+        slipway.dev/node-hashes: "kafka-prometheus-0=1f61745168b0"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "kafka"
@@ -40,7 +40,7 @@ spec:
         - "--storage.tsdb.path=/prometheus"
         - "--storage.tsdb.retention.time=30d"
         - "--web.listen-address=:9090"
-        image: "prom/prometheus:v2.42.0"
+        image: "docker.io/prom/prometheus:v2.42.0"
         imagePullPolicy: "IfNotPresent"
         name: "prometheus"
         ports:

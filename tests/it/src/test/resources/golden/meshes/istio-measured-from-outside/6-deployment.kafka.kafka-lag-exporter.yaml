@@ -46,7 +46,7 @@ spec:
         - "--kafka.server=kafka-broker-2.kafka-broker.kafka.svc.cluster.local:9092"
         - "--kafka.version=3.9.2"
         - "--web.listen-address=:9308"
-        image: "danielqsj/kafka-exporter:v1.9.0"
+        image: "docker.io/danielqsj/kafka-exporter:v1.9.0"
         imagePullPolicy: "IfNotPresent"
         name: "lag-exporter"
         ports:

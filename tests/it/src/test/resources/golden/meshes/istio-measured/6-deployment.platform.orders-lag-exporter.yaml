@@ -47,7 +47,7 @@ spec:
         - "--kafka.server=orders-broker-2.orders-broker.platform.svc.cluster.local:9092"
         - "--kafka.version=3.9.2"
         - "--web.listen-address=:9308"
-        image: "danielqsj/kafka-exporter:v1.9.0"
+        image: "docker.io/danielqsj/kafka-exporter:v1.9.0"
         imagePullPolicy: "IfNotPresent"
         name: "lag-exporter"
         ports:

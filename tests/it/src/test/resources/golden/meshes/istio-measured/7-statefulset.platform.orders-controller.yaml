@@ -87,7 +87,11 @@ spec:
           value: "/tmp/logs"
         - name: "SERVER_OPTS"
           value: "-javaagent:/opt/jmx/agent.jar=9404:/opt/jmx-exporter/rules.yml"
-        image: "apache/kafka:3.9.2"
+        - name: "KAFKA_JMX_OPTS"
+          value: "-Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false"
+        - name: "KAFKA_HEAP_OPTS"
+          value: "-XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=1g"
+        image: "docker.io/apache/kafka:3.9.2"
         imagePullPolicy: "IfNotPresent"
         name: "controller"
         ports:

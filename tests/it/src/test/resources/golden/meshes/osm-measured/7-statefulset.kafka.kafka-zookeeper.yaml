@@ -51,9 +51,10 @@ spec:
       - command:
         - "bash"
         - "-ec"
-        - "mkdir -p /data/zookeeper \"$ZOOCFGDIR\" \"$ZOO_LOG_DIR\"; cp /etc/slipway/\"\
-          $POD_NAME\".myid /data/zookeeper/myid; cp /etc/slipway/\"$POD_NAME\".cfg\
-          \ \"$ZOOCFGDIR/zoo.cfg\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
+        - "if ((SLIPWAY_MEMORY_MIB < 2000)); then export ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-$((SLIPWAY_MEMORY_MIB\
+          \ / 2))}; fi; mkdir -p /data/zookeeper \"$ZOOCFGDIR\" \"$ZOO_LOG_DIR\";\
+          \ cp /etc/slipway/\"$POD_NAME\".myid /data/zookeeper/myid; cp /etc/slipway/\"\
+          $POD_NAME\".cfg \"$ZOOCFGDIR/zoo.cfg\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
           \ ${SERVER_JVMFLAGS:-}\"; if [ ! -e /etc/slipway/exempt-from-validation\
           \ ] || grep -qxF \"$POD_NAME\" /etc/slipway/exempt-from-validation; then\
           \ touch /data/zookeeper/initialize; fi; exec zkServer.sh start-foreground"
@@ -71,7 +72,15 @@ spec:
           value: "/tmp/conf"
         - name: "ZOO_LOG_DIR"
           value: "/tmp/logs"
-        image: "zookeeper:3.9.4"
+        - name: "JMXDISABLE"
+          value: "true"
+        - name: "SLIPWAY_MEMORY_MIB"
+          valueFrom:
+            resourceFieldRef:
+              containerName: "zookeeper"
+              divisor: "1Mi"
+              resource: "limits.memory"
+        image: "docker.io/library/zookeeper:3.9.4"
         imagePullPolicy: "IfNotPresent"
         name: "zookeeper"
         ports:

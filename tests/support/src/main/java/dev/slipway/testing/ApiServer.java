@@ -2,6 +2,7 @@ package dev.slipway.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -94,10 +95,26 @@ final class ApiServer implements AutoCloseable {
           "--token-auth-file=" + tokens,
           "--disable-admission-plugins=ServiceAccount");
       server.awaitReady();
+      server.createDefaultStorageClass();
       return server;
     } catch (Exception e) {
       server.close();
       throw e;
+    }
+  }
+
+  private void createDefaultStorageClass() {
+    try (KubernetesClient client = client()) {
+      client
+          .resource(
+              new StorageClassBuilder()
+                  .withNewMetadata()
+                  .withName("standard")
+                  .addToAnnotations("storageclass.kubernetes.io/is-default-class", "true")
+                  .endMetadata()
+                  .withProvisioner("example.com/none")
+                  .build())
+          .create();
     }
   }
 

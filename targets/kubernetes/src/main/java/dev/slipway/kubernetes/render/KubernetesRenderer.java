@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
+import dev.slipway.kubernetes.internal.image.StartDefaults;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
@@ -78,16 +79,14 @@ public final class KubernetesRenderer {
     objects.replaceAll(services::applyTo);
     ObjectSizes.require(plan, objects);
     KubernetesSerialization serialization = providers.serialization();
-    return Manifests.of(
-            plan.name(),
-            ConfigHashes.stamped(
-                PatchedFields.annotate(
-                    objects, patches.applyTo(objects, serialization), serialization),
-                serialization,
-                DynamicConfigParts.of(plan, DynamicSettings.of(plan)::include),
-                ConfigObjects.incompleteFiles(workloads)),
-            ManifestHeader.of(plan, version),
-            serialization)
+    List<HasMetadata> stamped =
+        ConfigHashes.stamped(
+            PatchedFields.annotate(objects, patches.applyTo(objects, serialization), serialization),
+            serialization,
+            DynamicConfigParts.of(plan, DynamicSettings.of(plan)::include),
+            ConfigObjects.incompleteFiles(workloads));
+    StartDefaults.addTo(stamped, plan);
+    return Manifests.of(plan.name(), stamped, ManifestHeader.of(plan, version), serialization)
         .explained(ManifestExplanation.of(context, workloads, contributions, mesh, services));
   }
 }

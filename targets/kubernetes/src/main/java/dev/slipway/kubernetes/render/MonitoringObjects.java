@@ -1,11 +1,13 @@
 package dev.slipway.kubernetes.render;
 
 import dev.slipway.core.model.MonitoringSpec;
+import dev.slipway.core.model.PlacementSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.MeshPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.spi.CompanionProgram;
 import dev.slipway.kubernetes.spi.Decoration;
@@ -20,6 +22,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
@@ -164,25 +167,41 @@ final class MonitoringObjects {
         .mesh()
         .map(MeshPlan::mesh)
         .ifPresent(mesh -> annotations.put(Labels.MESH, mesh.membership()));
-    return new PodTemplateSpecBuilder()
-        .withNewMetadata()
-        .withLabels(labels)
-        .withAnnotations(annotations)
-        .endMetadata()
-        .withNewSpec()
-        .withServiceAccountName(workload.identity().name())
-        .withAutomountServiceAccountToken(false)
-        .withEnableServiceLinks(false)
-        .withSecurityContext(
-            StatefulSetObjects.security(UID, context.plan().spec().kafka().pod().withoutIds()))
-        .withImagePullSecrets(
-            context.plan().spec().kafka().pod().imagePullSecrets().stream()
-                .map(LocalObjectReference::new)
-                .toList())
-        .withContainers(container())
-        .withVolumes(volumes())
-        .endSpec()
-        .build();
+    PodTemplateSpec template =
+        new PodTemplateSpecBuilder()
+            .withNewMetadata()
+            .withLabels(labels)
+            .withAnnotations(annotations)
+            .endMetadata()
+            .withNewSpec()
+            .withServiceAccountName(workload.identity().name())
+            .withAutomountServiceAccountToken(false)
+            .withEnableServiceLinks(false)
+            .withSecurityContext(
+                StatefulSetObjects.security(UID, context.plan().spec().kafka().pod().withoutIds()))
+            .withImagePullSecrets(
+                context.plan().spec().kafka().pod().imagePullSecrets().stream()
+                    .map(LocalObjectReference::new)
+                    .toList())
+            .withContainers(container())
+            .withVolumes(volumes())
+            .endSpec()
+            .build();
+    context
+        .plan()
+        .spec()
+        .monitoring()
+        .flatMap(MonitoringSpec::placement)
+        .ifPresent(placement -> place(template.getSpec(), placement));
+    return template;
+  }
+
+  private void place(PodSpec pod, PlacementSpec placement) {
+    PodTemplates fields = new PodTemplates(placement, context.selector(workload.party()));
+    pod.setNodeSelector(new TreeMap<>(placement.nodeSelector()));
+    pod.setAffinity(fields.affinity(placement.nodeAffinity(), List.of()).orElse(null));
+    pod.setTopologySpreadConstraints(fields.spread(context.version().atLeast(1, 27)));
+    pod.setTolerations(fields.tolerations());
   }
 
   /** Returns the Secrets of the cluster if the program connects to secured brokers. */

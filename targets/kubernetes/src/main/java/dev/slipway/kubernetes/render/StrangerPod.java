@@ -4,6 +4,7 @@ import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.PortPlan;
 import dev.slipway.core.probe.Plaintext.Met;
+import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.image.Workload;
 import dev.slipway.kubernetes.internal.template.PodTemplates;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -113,7 +114,7 @@ public final class StrangerPod {
   private static Container container(Workload brokers, List<Target> targets) {
     return new ContainerBuilder()
         .withName("stranger")
-        .withImage(brokers.plan().image())
+        .withImage(ImageRegistry.of(brokers.plan(), brokers.cluster().spec()))
         .withImagePullPolicy("IfNotPresent")
         .withCommand(PlaintextProbeScript.command())
         .withArgs(

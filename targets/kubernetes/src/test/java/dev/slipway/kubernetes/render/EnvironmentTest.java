@@ -13,10 +13,9 @@ import org.junit.jupiter.api.Test;
 
 class EnvironmentTest {
   @Test
-  void setsNoHeapByDefault() {
-    assertThat(names(Rendering.of(Rendering.cluster(1, 1))))
-        .isNotEmpty()
-        .doesNotContain("KAFKA_HEAP_OPTS");
+  void limitsDefaultHeapByMemoryOfContainer() {
+    assertThat(value(Rendering.of(Rendering.cluster(1, 1)), "c-broker", "KAFKA_HEAP_OPTS"))
+        .isEqualTo("-XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=1g");
   }
 
   @Test

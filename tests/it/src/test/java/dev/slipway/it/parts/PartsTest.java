@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares {@code .ci/parts} with the tests that JUnit discovers in all modules. */
 class PartsTest {
   private static final Set<String> TAGS =
-      Set.of("thorough", "api-server", "cluster", "mesh", "docker", "strimzi", "hosts-file");
+      Set.of("thorough", "api-server", "cluster", "mesh", "docker", "strimzi", "osm", "hosts-file");
   private static final Map<Path, List<DiscoveredMethod>> BY_MODULE = new TreeMap<>();
 
   private static List<Part> parts;
@@ -132,8 +132,8 @@ class PartsTest {
   }
 
   /**
-   * Returns the tests that don't run. Only those that take hours or need an operator may be left
-   * out of the release.
+   * Returns the tests that don't run. Only those that take hours or need an operator or OSM may be
+   * left out of the release.
    */
   private static List<DiscoveredMethod> unselected(List<DiscoveredMethod> tests, List<Part> parts) {
     List<Predicate<DiscoveredMethod>> release = selections(parts, "release");
@@ -142,7 +142,9 @@ class PartsTest {
         .filter(test -> count(release, test) == 0)
         .filter(
             test ->
-                !(test.has(Soak.class) || test.tags().contains("strimzi"))
+                !(test.has(Soak.class)
+                        || test.tags().contains("strimzi")
+                        || test.tags().contains("osm"))
                     || count(named, test) == 0)
         .toList();
   }

@@ -8,6 +8,7 @@ import dev.slipway.core.json.PlanJson;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.image.KafkaEntrypoint;
 import dev.slipway.kubernetes.internal.image.LiveSettings;
+import dev.slipway.kubernetes.internal.image.StartDefaults;
 import dev.slipway.kubernetes.internal.image.ZooKeeperEntrypoint;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
@@ -91,6 +92,7 @@ class ReleasedLayoutsTest {
           objects.find(StatefulSet.class, set.getMetadata().getName()).orElseThrow();
       assertThat(set.getSpec().getTemplate().getMetadata().getAnnotations())
           .containsKeys(Labels.CONFIG_HASH, Labels.NODE_HASHES);
+      set.getSpec().setTemplate(StartDefaults.without(set.getSpec().getTemplate()));
       // The connection timeouts are in no hash.
       set.getSpec()
           .getTemplate()

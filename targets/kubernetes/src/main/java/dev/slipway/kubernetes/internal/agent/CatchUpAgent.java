@@ -75,6 +75,7 @@ public final class CatchUpAgent {
     if (!command.startsWith(MAIN)) {
       return;
     }
+    ShutdownLimit.install();
     String unfinished = System.getProperty("agent.unfinished");
     try {
       if (unfinished != null) {

@@ -11,6 +11,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -22,8 +23,10 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TransientErrors;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -47,6 +50,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -86,10 +90,10 @@ public final class Applier {
    */
   public Map<HasMetadata, ObjectChange> changes(
       Collection<HasMetadata> wanted, ExistingObjects observed) {
-    List<HasMetadata> digested = wanted.stream().map(this::digested).toList();
+    List<HasMetadata> objects = List.copyOf(wanted);
     // Namespaces come first, since nothing has to be read in one that is missing.
     Map<String, Optional<HasMetadata>> namespaces = new HashMap<>();
-    digested.stream()
+    objects.stream()
         .filter(Namespace.class::isInstance)
         .forEach(
             namespace ->
@@ -102,14 +106,24 @@ public final class Applier {
                         .get(0)));
     List<Optional<HasMetadata>> there =
         requests.atOnce(
-            digested.stream()
+            objects.stream()
                 .<Supplier<Optional<HasMetadata>>>map(
                     object -> () -> find(object, observed, namespaces))
                 .toList());
+    List<Comparison> differing =
+        IntStream.range(0, objects.size())
+            .mapToObj(i -> compare(objects.get(i), there.get(i)))
+            .flatMap(Optional::stream)
+            .toList();
+    List<Optional<ObjectChange>> explained =
+        requests.atOnce(
+            differing.stream()
+                .<Supplier<Optional<ObjectChange>>>map(one -> () -> withoutPolicies(one))
+                .toList());
     Map<HasMetadata, ObjectChange> changes = new LinkedHashMap<>();
-    for (int i = 0; i < digested.size(); i++) {
-      HasMetadata object = digested.get(i);
-      change(object, there.get(i)).ifPresent(change -> changes.put(object, change));
+    for (int i = 0; i < differing.size(); i++) {
+      HasMetadata object = differing.get(i).wanted();
+      explained.get(i).ifPresent(change -> changes.put(object, change));
     }
     return changes;
   }
@@ -129,7 +143,68 @@ public final class Applier {
    * among the observed objects, so it is read by its name.
    */
   private Optional<HasMetadata> find(HasMetadata wanted, ExistingObjects observed) {
-    return observed.like(wanted).or(() -> Optional.ofNullable(client.resource(wanted).get()));
+    return observed.replaces(wanted)
+        ? Optional.empty()
+        : observed.like(wanted).or(() -> Optional.ofNullable(client.resource(wanted).get()));
+  }
+
+  /** An object with its digest that differs from the existing one. */
+  private record Comparison(HasMetadata wanted, Optional<HasMetadata> there, ObjectChange change) {}
+
+  private Optional<Comparison> compare(HasMetadata object, Optional<HasMetadata> there) {
+    HasMetadata wanted =
+        digested(
+            there
+                .filter(existing -> Ownership.isMonitoring(object))
+                .map(existing -> withFormerImageName(object, existing))
+                .orElse(object));
+    return change(wanted, there).map(change -> new Comparison(wanted, there, change));
+  }
+
+  private HasMetadata withFormerImageName(HasMetadata object, HasMetadata there) {
+    HasMetadata copy = client.getKubernetesSerialization().clone(object);
+    ImageRegistry.keepShortName(copy, there);
+    return copy;
+  }
+
+  /**
+   * Returns a change without the differences that admission policies cause, which a dry run shows.
+   * Changed files need none, since policies leave them alone.
+   */
+  private Optional<ObjectChange> withoutPolicies(Comparison differing) {
+    HasMetadata wanted = differing.wanted();
+    ObjectChange change = differing.change();
+    boolean hasFiles = wanted instanceof ConfigMap || wanted instanceof Secret;
+    if (!change.has(Reason.CHANGED_OUTSIDE) && (hasFiles || !change.has(Reason.DIFFERS))) {
+      return Optional.of(change);
+    }
+    HasMetadata there = differing.there().orElseThrow();
+    HasMetadata admitted;
+    try {
+      admitted = writer.dryRun().apply(wanted, true);
+    } catch (KubernetesClientException e) {
+      if (TransientErrors.isTransient(e)) {
+        throw e;
+      }
+      // The checks before a deployment report the refusal.
+      return Optional.of(change);
+    }
+    if (change.has(Reason.DIFFERS)) {
+      return Optional.of(
+          new ChangedFields(client.getKubernetesSerialization(), List.of(admitted))
+              .of(wanted, there)
+              .with(Optional.of(admitted)));
+    }
+    return FieldComparison.firstDifference(
+            tree(SecretData.asStored(wanted)), tree(there), tree(admitted))
+        .map(path -> changedOutside(wanted, path));
+  }
+
+  private static ObjectChange changedOutside(HasMetadata wanted, String path) {
+    return ObjectChange.of(
+        wanted,
+        Reason.CHANGED_OUTSIDE,
+        List.of(ChangeReason.CHANGED_OUTSIDE.of(PrintableText.of(path))));
   }
 
   private Optional<ObjectChange> change(HasMetadata wanted, Optional<HasMetadata> there) {
@@ -148,15 +223,11 @@ public final class Applier {
     }
     if (!annotation(wanted).equals(before)) {
       return Optional.of(
-          new ChangedFields(client.getKubernetesSerialization()).of(wanted, there.get()));
+          new ChangedFields(client.getKubernetesSerialization(), List.of())
+              .of(wanted, there.get()));
     }
     return FieldComparison.firstDifference(tree(SecretData.asStored(wanted)), tree(there.get()))
-        .map(
-            path ->
-                ObjectChange.of(
-                    wanted,
-                    Reason.CHANGED_OUTSIDE,
-                    List.of(ChangeReason.CHANGED_OUTSIDE.of(PrintableText.of(path)))));
+        .map(path -> changedOutside(wanted, path));
   }
 
   /**

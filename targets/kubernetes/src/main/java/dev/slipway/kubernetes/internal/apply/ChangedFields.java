@@ -41,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,8 +50,11 @@ import java.util.stream.Stream;
 /**
  * Finds the fields in which a manifest differs from the existing object, with both values and
  * without secrets.
+ *
+ * @param admitted the results of dry runs of manifests. A field that keeps its value there doesn't
+ *     change, since an admission policy has set it.
  */
-public record ChangedFields(KubernetesSerialization serialization) {
+public record ChangedFields(KubernetesSerialization serialization, List<HasMetadata> admitted) {
 
   private static final ObjectReader KEYS = new ObjectMapper().reader();
 
@@ -142,8 +146,17 @@ public record ChangedFields(KubernetesSerialization serialization) {
                         .stream())
             .collect(Collectors.toSet());
     before.keySet().removeIf(path -> !after.containsKey(path) && !own.contains(path));
+    Optional<Map<FieldPath, Value>> result =
+        admitted.stream()
+            .filter(object -> Ownership.named(object).equals(Ownership.named(wanted)))
+            .findFirst()
+            .map(object -> JsonLeaves.byPath(JsonTrees.of(object, serialization)));
     return JsonLeaves.changes(before, after).stream()
         .filter(field -> !isDerived(field.path()) && !isSameQuantity(field))
+        .filter(
+            field ->
+                result.isEmpty()
+                    || !field.before().equals(Optional.ofNullable(result.get().get(field.path()))))
         .toList();
   }
 
@@ -267,7 +280,7 @@ public record ChangedFields(KubernetesSerialization serialization) {
     return part;
   }
 
-  private static boolean identifies(String key, JsonNode element) {
+  static boolean identifies(String key, JsonNode element) {
     try {
       return key.startsWith("k:")
           && KEYS.readTree(key.substring(2)).properties().stream()

@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.detail.Statement;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -17,8 +18,10 @@ import java.util.stream.Stream;
  *
  * @param reason the reason from which the action follows
  * @param causes at least one
+ * @param admitted the object as admission policies would leave it, if that was requested
  */
-public record ObjectChange(ResourceRef object, Reason reason, List<Cause> causes) {
+public record ObjectChange(
+    ResourceRef object, Reason reason, List<Cause> causes, Optional<HasMetadata> admitted) {
   /** Creates a change of a whole object. */
   public static ObjectChange of(HasMetadata object, Reason reason) {
     ChangeReason code =
@@ -36,7 +39,11 @@ public record ObjectChange(ResourceRef object, Reason reason, List<Cause> causes
   }
 
   static ObjectChange of(HasMetadata object, Reason reason, List<Cause> causes) {
-    return new ObjectChange(ResourceRef.of(object), reason, causes);
+    return new ObjectChange(ResourceRef.of(object), reason, causes, Optional.empty());
+  }
+
+  ObjectChange with(Optional<HasMetadata> result) {
+    return new ObjectChange(object, reason, causes, result);
   }
 
   /**
@@ -49,7 +56,8 @@ public record ObjectChange(ResourceRef object, Reason reason, List<Cause> causes
         Reason.REFUSED,
         why.isConsequence()
             ? Stream.<Cause>concat(causes.stream(), Stream.of(why)).toList()
-            : List.of(why));
+            : List.of(why),
+        admitted);
   }
 
   public boolean has(Reason other) {

@@ -6,6 +6,7 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.ClusterAdmin.Backlog;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.LogRecovery;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodLog;
@@ -81,7 +82,7 @@ public final class BrokerProgress {
       if (pod == null
           || !PodHealth.runs(pod)
           || PodHealth.isReady(pod)
-          || pod.isMarkedForDeletion()) {
+          || PodHealth.isStopping(pod)) {
         continue;
       }
       Optional<String> recovery = recovery(broker.name());
@@ -151,7 +152,7 @@ public final class BrokerProgress {
       tracker.beginAnew();
     } else if (admin.whyNotRestart(broker.id()).isEmpty() && restarted.add(broker.name())) {
       tracker.report("restart", broker.name() + " restarts, since its replicas don't catch up");
-      writer.delete(pod);
+      new BrokerShutdown(writer, access.plan(), tracker).delete(pod);
       tracker.beginAnew();
     }
   }

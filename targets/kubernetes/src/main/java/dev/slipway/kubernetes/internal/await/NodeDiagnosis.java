@@ -9,6 +9,7 @@ import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.advice.Diagnosis.Loss;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.LogErrorDiagnosis;
+import dev.slipway.kubernetes.internal.pods.MissingStorageClass;
 import dev.slipway.kubernetes.internal.pods.PodFailure;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodLog;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Finds out why a node doesn't serve. The sources are the status of its pod, warnings about its
@@ -109,6 +111,18 @@ public final class NodeDiagnosis {
     return event.getEventTime() == null
         ? Instant.EPOCH
         : Instant.parse(event.getEventTime().getTime());
+  }
+
+  /**
+   * Returns why the claim of a pod that isn't scheduled gets no volume, if its class is missing.
+   */
+  Optional<String> missingStorageClass() {
+    Map<String, Pod> pods = watch.pods();
+    return PodNames.nodes(plan).stream()
+        .flatMap(node -> Stream.ofNullable(pods.get(node)))
+        .filter(pod -> pod.getSpec().getNodeName() == null)
+        .findFirst()
+        .flatMap(pod -> MissingStorageClass.of(pod, client));
   }
 
   /** Returns the brokers whose logs show that they wait with an empty or an outdated volume. */

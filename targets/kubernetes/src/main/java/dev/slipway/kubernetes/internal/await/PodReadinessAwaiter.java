@@ -254,6 +254,8 @@ public final class PodReadinessAwaiter {
       diagnosis
           .lostQuorum()
           .or(() -> diagnosis.emptyBrokers().blocking())
+          .map(Object::toString)
+          .or(diagnosis::missingStorageClass)
           .ifPresent(
               loss -> {
                 throw failure(" can't become ready\n  - " + loss);

@@ -22,6 +22,7 @@ public enum ChangeReason {
   OTHER_SIZE("its size changes to %s"),
   OTHER_RACKS("brokers take their rack from the label %s of their Kubernetes node when they start"),
   NODES_FORBIDDEN("the account may not list Kubernetes nodes; grant 'list' of nodes"),
+  NEVER_BOUND("its storage changes, and it has never had a volume"),
   OBSOLETE("it is no longer specified"),
   REFUSED_IN_DRY_RUN("%s", true),
 
@@ -34,6 +35,7 @@ public enum ChangeReason {
   RESTART_REQUESTED("requested by 'kubectl rollout restart'"),
   METADATA_LOST("the only %s restarts and has no volume, so all topics are lost"),
   PODS_FORBIDDEN("labels or annotations change, and the account may not patch pods"),
+  STOPPED_BROKER("an interrupted call has stopped its broker"),
   PENDING_FOR_SPREAD("it has its volume, and its required spread keeps it pending"),
   DATA_LOST("it is the only one and has no volume, so its data is lost", true),
 

@@ -6,6 +6,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.apply.Applier;
 import dev.slipway.kubernetes.internal.apply.MetadataPatches;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
+import dev.slipway.kubernetes.internal.apply.UnboundClaims;
 import dev.slipway.kubernetes.internal.apply.UnusedVolumes;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
@@ -15,6 +16,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,9 +58,11 @@ public final class ClusterStateReader {
   private Difference read(RenderedPlan rendered, Predicate<ExistingObjects> migratesMesh) {
     ClusterPlan plan = rendered.plan();
     RequiredKinds.check(rendered, target);
-    ExistingObjects observed =
+    ExistingObjects all =
         ExistingObjects.read(
             target.client(), requests, target.version(), plan.name(), PodNames.namespaces(plan));
+    ExistingObjects observed =
+        all.replacing(UnboundClaims.replaced(rendered.objects(StatefulSet.class), all));
     Map<HasMetadata, ObjectChange> objects = applier.changes(rendered.objects(), observed);
     List<Delta> restarts = OutdatedPods.deltas(rendered, observed);
     return new Difference(

@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -256,7 +257,10 @@ public record Difference(
         .anyMatch(
             pod ->
                 pod.getSpec().getContainers().stream()
-                    .noneMatch(container -> image.equals(container.getImage())));
+                    .noneMatch(
+                        container ->
+                            ImageRegistry.shortName(image)
+                                .equals(ImageRegistry.shortName(container.getImage()))));
   }
 
   /** Returns a copy in which these pods restart, too. */

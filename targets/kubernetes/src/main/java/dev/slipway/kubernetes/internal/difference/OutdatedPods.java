@@ -9,11 +9,13 @@ import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.pods.StoppedContainer;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The default number of replicas has changed, and it is a controller without a volume, but
  *       not the only one.
  *   <li>{@code kubectl rollout restart} was called after the pod was created.
+ *   <li>An interrupted call has {@linkplain StoppedContainer stopped} its broker.
+ *   <li>The container runtime refuses the name of its image, and the template has another one.
  *   <li>It has its volume, and is pending with a {@linkplain VolumeSpread required spread}.
  *   <li>It is a broker, and the only ZooKeeper server or controller has no volume and restarts. A
  *       broker that has seen later metadata can't use the new one.
@@ -140,6 +144,10 @@ public final class OutdatedPods {
                   && (startSettingsChanged(pod.getMetadata().getAnnotations(), wanted)
                       || mayHaveOtherFiles(pod, role, set.get(), observed)))
               || precedes(pod, requested)
+              || StoppedContainer.isIn(pod)
+              || (PodHealth.hasRefusedImageName(pod)
+                  && !image(pod.getSpec())
+                      .equals(image(set.get().getSpec().getTemplate().getSpec())))
               || (VolumeSpread.keepsPending(pod, observed)
                   && VolumeSpread.preferring(rendered, role).isPresent()))) {
         outdated.add(name);
@@ -160,6 +168,10 @@ public final class OutdatedPods {
         .map(pod -> pod.getMetadata().getName())
         .filter(PodNames.nodes(rendered.plan(), role)::contains)
         .toList();
+  }
+
+  private static String image(PodSpec pod) {
+    return pod.getContainers().get(0).getImage();
   }
 
   private static Optional<String> requestedRestart(StatefulSet set, ExistingObjects observed) {

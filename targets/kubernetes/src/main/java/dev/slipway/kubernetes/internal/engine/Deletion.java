@@ -20,6 +20,7 @@ import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
+import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.preflight.MissingStateCheck;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
@@ -186,9 +187,12 @@ public final class Deletion {
       Optional<ChangeStep> stop = running.stop(workload);
       if (stop.isPresent()) {
         begin(stop.get(), changes.steps(), lease);
+        List<Pod> pods = running.pods(workload);
         running
             .gracePeriod(workload)
-            .ifPresent(seconds -> stop(running.pods(workload), seconds, requests));
+            .ifPresentOrElse(
+                seconds -> stop(pods, seconds, requests),
+                () -> new BrokerShutdown(writer, plan, tracker).beforeDeletion(pods));
         end(workload);
       }
     }

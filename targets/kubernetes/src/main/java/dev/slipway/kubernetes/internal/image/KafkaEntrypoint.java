@@ -254,7 +254,14 @@ public final class KafkaEntrypoint implements ImageEntrypoint {
     if (NodeAgent.checksReplicas(workload)) {
       return NodeAgent.CATCH_UP + metric;
     }
-    return !metric.isEmpty() || (workload.pod().jsonLogs() && logging.isLog4j1())
+    boolean losesSidecar =
+        isBroker()
+            && workload
+                .cluster()
+                .mesh()
+                .filter(mesh -> mesh.mesh().sidecarEndsWithPod())
+                .isPresent();
+    return losesSidecar || !metric.isEmpty() || (workload.pod().jsonLogs() && logging.isLog4j1())
         ? NodeAgent.CLASS_PATH + metric
         : "";
   }

@@ -68,6 +68,7 @@ public final class NodeAgent {
           "LocalLogs",
           "LogPosition",
           "OutdatedLeader",
+          "ShutdownLimit",
           "UnfinishedMetric",
           "VolumeGuard",
           "VolumeState",

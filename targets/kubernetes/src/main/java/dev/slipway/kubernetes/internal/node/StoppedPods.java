@@ -10,6 +10,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
@@ -121,7 +122,7 @@ final class StoppedPods {
           Ownership.requireOwn(plan.name(), there);
           away.put(pod, there);
           if (grace == null) {
-            call.writer().delete(there);
+            new BrokerShutdown(call.writer(), current, tracker).delete(there);
           } else {
             call.writer().delete(there, grace);
           }
@@ -247,7 +248,7 @@ final class StoppedPods {
   }
 
   static boolean runs(Pod pod) {
-    return pod.getMetadata().getDeletionTimestamp() == null && PodHealth.runs(pod);
+    return !PodHealth.isStopping(pod) && PodHealth.runs(pod);
   }
 
   private void orphanPods(KubernetesWriter writer, ProgressTracker tracker) {

@@ -36,13 +36,17 @@ public final class ExistingObjects {
 
   private final Map<String, Optional<ClusterSpec>> specs = new ConcurrentHashMap<>();
 
-  private ExistingObjects(Collection<? extends HasMetadata> found) {
+  private final List<HasMetadata> replaced;
+
+  private ExistingObjects(Collection<? extends HasMetadata> found, List<HasMetadata> replaced) {
+    this.replaced = replaced;
     found.forEach(object -> objects.put(Ownership.named(object), object));
+    replaced.forEach(object -> objects.remove(Ownership.named(object)));
   }
 
   /** Creates a collection of objects that have been read already. */
   public static ExistingObjects of(Collection<? extends HasMetadata> found) {
-    return new ExistingObjects(found);
+    return new ExistingObjects(found, List.of());
   }
 
   /**
@@ -72,7 +76,7 @@ public final class ExistingObjects {
     requests.atOnce(calls).forEach(found::addAll);
     // Aliases come before their traces, because objects are removed in this order.
     found.addAll(0, aliases(client, requests, cluster, found));
-    return new ExistingObjects(found);
+    return new ExistingObjects(found, List.of());
   }
 
   private static List<Service> aliases(
@@ -108,6 +112,21 @@ public final class ExistingObjects {
   Optional<ClusterSpec> spec(String cluster, ProviderSource providers) {
     return specs.computeIfAbsent(
         cluster, first -> DeployedSpec.of(cluster, all(ConfigMap.class), providers));
+  }
+
+  /** Returns a copy without some objects, which a deployment deletes before it creates any. */
+  public ExistingObjects replacing(List<HasMetadata> others) {
+    return others.isEmpty() ? this : new ExistingObjects(objects.values(), others);
+  }
+
+  /** Returns the objects that {@link #replacing} has left out. */
+  public List<HasMetadata> replaced() {
+    return replaced;
+  }
+
+  /** Checks whether the object of this kind and name is among the {@link #replaced()} ones. */
+  public boolean replaces(HasMetadata wanted) {
+    return replaced.stream().map(Ownership::named).anyMatch(Ownership.named(wanted)::equals);
   }
 
   /** Returns the existing object with the same kind, namespace and name. */

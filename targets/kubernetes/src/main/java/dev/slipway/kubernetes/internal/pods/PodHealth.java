@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.pods;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reason why a pod isn't ready, as far as its status shows it.
@@ -43,8 +45,26 @@ public record PodHealth(String reason, boolean permanent) {
         };
   }
 
+  /** Checks whether a pod is being deleted, or its broker is stopped before the deletion. */
+  public static boolean isStopping(Pod pod) {
+    return pod.isMarkedForDeletion() || StoppedContainer.isIn(pod);
+  }
+
+  /** Checks whether the container runtime refuses the name of an image, as CRI-O can. */
+  public static boolean hasRefusedImageName(Pod pod) {
+    return containers(pod).stream()
+        .map(ContainerStatus::getState)
+        .anyMatch(state -> state != null && isRefusedName(state.getWaiting()));
+  }
+
+  private static boolean isRefusedName(@Nullable ContainerStateWaiting waiting) {
+    return waiting != null
+        && "ImageInspectError".equals(waiting.getReason())
+        && String.valueOf(waiting.getMessage()).matches("(?s).*short[ -]name.*");
+  }
+
   public static boolean isReady(Pod pod) {
-    return pod.getMetadata().getDeletionTimestamp() == null
+    return !isStopping(pod)
         && conditions(pod).stream()
             .anyMatch(
                 condition ->
@@ -56,7 +76,7 @@ public record PodHealth(String reason, boolean permanent) {
     if (isReady(pod)) {
       return Optional.empty();
     }
-    if (pod.getMetadata().getDeletionTimestamp() != null) {
+    if (isStopping(pod)) {
       return Optional.of(new PodHealth(STOPPING, false));
     }
     Optional<PodHealth> container =
@@ -89,7 +109,7 @@ public record PodHealth(String reason, boolean permanent) {
       return Optional.of(
           new PodHealth(
               reason + (message == null ? "" : ": " + message) + exit(container),
-              PERMANENT_REASONS.contains(reason)));
+              PERMANENT_REASONS.contains(reason) || isRefusedName(state.getWaiting())));
     }
     if (state.getTerminated() != null) {
       return Optional.of(
@@ -130,7 +150,7 @@ public record PodHealth(String reason, boolean permanent) {
    * recover without help, also after a restart of its Kubernetes node.
    */
   public static boolean lapsed(Pod pod) {
-    return pod.getMetadata().getDeletionTimestamp() == null
+    return !isStopping(pod)
         && wasReady(pod)
         && !containers(pod).isEmpty()
         && containers(pod).stream()
@@ -156,7 +176,7 @@ public record PodHealth(String reason, boolean permanent) {
 
   /** Returns the id of a container of the pod that ended with an error; empty if there is none. */
   public static Optional<String> ended(Pod pod) {
-    if (pod.getMetadata().getDeletionTimestamp() != null) {
+    if (isStopping(pod)) {
       // An error during the shutdown says nothing about the pod that replaces this one.
       return Optional.empty();
     }

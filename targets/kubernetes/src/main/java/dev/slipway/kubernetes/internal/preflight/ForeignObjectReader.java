@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.preflight;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.image.DataGuard;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
@@ -12,9 +13,12 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -74,6 +78,58 @@ public record ForeignObjectReader(KubernetesClient client) {
                       client.persistentVolumes(),
                       page -> page.stream().filter(UnknownVolumeCheck::isReserved).toList())));
     }
+  }
+
+  /**
+   * Returns the changed StatefulSets whose new claims would get no volume, each with the reason. It
+   * is empty if the account may not list StorageClasses or PersistentVolumes.
+   */
+  public Map<HasMetadata, String> withoutStorageClass(Difference difference) {
+    Map<HasMetadata, String> found = new LinkedHashMap<>();
+    List<String> own =
+        difference
+            .observed()
+            .all(PersistentVolumeClaim.class)
+            .map(claim -> claim.getMetadata().getName())
+            .toList();
+    try {
+      for (HasMetadata object : difference.objects().keySet()) {
+        if (object instanceof StatefulSet set
+            && !StorageClassCheck.neededTemplates(set, own).isEmpty()) {
+          whyNoVolume(set, difference.observed()).ifPresent(reason -> found.put(set, reason));
+        }
+      }
+    } catch (KubernetesClientException e) {
+      FactsReader.requireForbidden(e);
+    }
+    return found;
+  }
+
+  private Optional<String> whyNoVolume(StatefulSet set, ExistingObjects observed) {
+    List<StorageClass> classes = client.storage().v1().storageClasses().list().getItems();
+    if (VolumeExpansion.templates(set.getSpec()).stream()
+        .allMatch(template -> StorageClassCheck.whyNoClass(template, classes).isEmpty())) {
+      return Optional.empty();
+    }
+    // Users may have created claims in advance, without the labels of the cluster.
+    List<String> existing =
+        PagedList.of(client.persistentVolumeClaims().inNamespace(set.getMetadata().getNamespace()))
+            .stream()
+            .filter(claim -> !observed.replaces(claim))
+            .map(claim -> claim.getMetadata().getName())
+            .toList();
+    return StorageClassCheck.neededTemplates(set, existing).stream()
+        .filter(
+            template ->
+                PagedList.of(
+                        client.persistentVolumes(),
+                        page ->
+                            page.stream()
+                                .filter(volume -> StorageClassCheck.fits(volume, template))
+                                .toList())
+                    .isEmpty())
+        .flatMap(template -> StorageClassCheck.whyNoClass(template, classes).stream())
+        .findFirst();
   }
 
   private static <T> List<T> ifPermitted(Supplier<List<T>> list) {

@@ -9,6 +9,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.PodReadinessAwaiter;
+import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -137,7 +138,7 @@ public final class RollingRestart {
       if (!idle.isEmpty()) {
         total = idle.size();
         begun = 0;
-        delete(workload, idle, writer::delete);
+        delete(workload, idle, this::shutDown);
       }
     }
     readiness.awaitExisting(replaced.keySet(), outdated, Set.copyOf(replaced.values()));
@@ -220,12 +221,16 @@ public final class RollingRestart {
   }
 
   private void restart(WorkloadPlan workload, List<NodePlan> nodes) {
-    restart(workload, nodes, writer::delete);
+    restart(workload, nodes, this::shutDown);
   }
 
   private void restart(WorkloadPlan workload, List<NodePlan> nodes, Consumer<Pod> deletion) {
     delete(workload, nodes, deletion);
     awaitStarts(workload);
+  }
+
+  private void shutDown(Pod pod) {
+    new BrokerShutdown(writer, access.plan(), tracker).delete(pod);
   }
 
   private void delete(WorkloadPlan workload, List<NodePlan> nodes, Consumer<Pod> deletion) {

@@ -222,7 +222,11 @@ final class KafkaComparison {
             deployed.orElse(plan()),
             difference.metadata().denied().stream()
                 .noneMatch(denied -> denied.resource().equals("pods")),
-            new ChangedFields(context.target().providers().serialization()))
+            new ChangedFields(
+                context.target().providers().serialization(),
+                difference.objects().values().stream()
+                    .flatMap(change -> change.admitted().stream())
+                    .toList()))
         .of(pods, outdated);
   }
 

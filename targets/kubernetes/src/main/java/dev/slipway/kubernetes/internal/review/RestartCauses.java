@@ -19,10 +19,12 @@ import dev.slipway.kubernetes.internal.image.ContainerLayout;
 import dev.slipway.kubernetes.internal.image.DynamicConfigParts;
 import dev.slipway.kubernetes.internal.image.MountedFiles;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
+import dev.slipway.kubernetes.internal.image.StartDefaults;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
+import dev.slipway.kubernetes.internal.pods.StoppedContainer;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.render.DynamicSettings;
 import io.fabric8.kubernetes.api.model.Container;
@@ -151,9 +153,13 @@ final class RestartCauses {
   private static StatefulSet without(DynamicConfigParts parts, StatefulSet set) {
     return set.edit()
         .editSpec()
-        .withTemplate(parts.without(set.getSpec().getTemplate()))
+        .withTemplate(without(parts, set.getSpec().getTemplate()))
         .endSpec()
         .build();
+  }
+
+  private static PodTemplateSpec without(DynamicConfigParts parts, PodTemplateSpec template) {
+    return parts.without(StartDefaults.without(template));
   }
 
   private static Map<String, Map<String, String>> files(StatefulSet set, MountedFiles mounted) {
@@ -198,7 +204,7 @@ final class RestartCauses {
   }
 
   private List<ValueChange> ofContainer(Pod pod, StatefulSet wanted) {
-    Container planned = container(plannedParts.without(wanted.getSpec().getTemplate()));
+    Container planned = container(without(plannedParts, wanted.getSpec().getTemplate()));
     return pod.getSpec().getContainers().stream()
         .filter(container -> container.getName().equals(planned.getName()))
         .map(
@@ -212,7 +218,7 @@ final class RestartCauses {
                     .build())
         .flatMap(
             template ->
-                fields.ofContainer(planned, container(formerParts.without(template))).stream())
+                fields.ofContainer(planned, container(without(formerParts, template))).stream())
         .toList();
   }
 
@@ -232,6 +238,9 @@ final class RestartCauses {
     List<Cause> causes = new ArrayList<>();
     if (!mayPatchPods) {
       causes.add(ChangeReason.PODS_FORBIDDEN.of());
+    }
+    if (StoppedContainer.isIn(pod)) {
+      return List.of(ChangeReason.STOPPED_BROKER.of());
     }
     if (VolumeSpread.keepsPending(pod, observed)) {
       causes.add(ChangeReason.PENDING_FOR_SPREAD.of());

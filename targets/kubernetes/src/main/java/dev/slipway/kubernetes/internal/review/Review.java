@@ -25,6 +25,7 @@ import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.Stage;
+import dev.slipway.kubernetes.internal.preflight.ForeignObjectReader;
 import dev.slipway.kubernetes.internal.preflight.TerminatingObjects;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
@@ -109,6 +110,9 @@ public final class Review {
             .with(kafka.drift())
             .restarting(kafka.outdated())
             .refusing(ChangeReason.REFUSED_IN_DRY_RUN, preconditions.refusedChanges(difference))
+            .refusing(
+                ChangeReason.DESCRIBED,
+                new ForeignObjectReader(context.client()).withoutStorageClass(difference))
             .refusing(
                 ChangeReason.DESCRIBED,
                 context.applier().portsOutOfRange(difference.objects().keySet()))

@@ -9,13 +9,17 @@ import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.difference.Scaling;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Applies the StatefulSets of the metadata quorum and of the brokers. Returns when every pod serves
@@ -62,6 +66,7 @@ final class ApplyStatefulSets implements DeploymentStep {
               PodNames.nodes(rollout.plan(), NodeRole.CONTROLLER), pods.outdated());
       workloads = ofBrokers.getOrDefault(true, List.of());
     }
+    stopRemovedBrokers(rollout);
     context.applier().apply(workloads);
     SpreadRelaxation.run(rollout);
     RestartPods.replaceIdle(rollout);
@@ -72,6 +77,16 @@ final class ApplyStatefulSets implements DeploymentStep {
     if (rollout.plan().quorum() instanceof QuorumPlan.Kraft kraft && kraft.awaitsMembers()) {
       addControllers(kraft.voters().size(), rollout);
     }
+  }
+
+  private static void stopRemovedBrokers(Rollout rollout) {
+    Scaling scaling = rollout.difference().scaling();
+    Map<String, Pod> pods = rollout.pods().watch().pods();
+    new BrokerShutdown(rollout.context().writer(), rollout.plan(), rollout.context().tracker())
+        .beforeDeletion(
+            scaling.leaving().stream()
+                .flatMap(broker -> Stream.ofNullable(pods.get(scaling.pod(broker))))
+                .toList());
   }
 
   /**

@@ -31,6 +31,7 @@ public final class DeploymentSteps {
           new ApplyConfiguration(),
           new ApplyClientServices(),
           new UpdateLabels(),
+          new RemoveUnboundClaims(),
           new ExpandVolumes(),
           new ApplyStatefulSets(),
           new RestartPods(),

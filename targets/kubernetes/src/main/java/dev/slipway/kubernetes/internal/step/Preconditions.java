@@ -27,6 +27,7 @@ import dev.slipway.kubernetes.internal.preflight.MissingStateCheck;
 import dev.slipway.kubernetes.internal.preflight.OldListenerCheck;
 import dev.slipway.kubernetes.internal.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.preflight.RetainedVolumeCheck;
+import dev.slipway.kubernetes.internal.preflight.StorageClassCheck;
 import dev.slipway.kubernetes.internal.preflight.SuspendedStatefulSets;
 import dev.slipway.kubernetes.internal.preflight.UnsupportedChanges;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
@@ -198,6 +199,8 @@ public final class Preconditions {
     difference
         .objects()
         .forEach((object, change) -> changes.put(expansion.withoutExpansion(object), change));
+    // The API server would compare these with the objects that are deleted first.
+    changes.keySet().removeIf(difference.observed()::replaces);
     return changes;
   }
 
@@ -230,6 +233,14 @@ public final class Preconditions {
     permissions.addAll(difference.claimAnnotations().permissions());
     requirePermissions(difference.rendered(), permissions);
     requireClientNamespaces(difference);
+    Findings.requireNone(
+        FailureCode.NOT_FOUND,
+        "Cluster '" + planner.spec().name() + "': its pods would get no volumes",
+        new ForeignObjectReader(target.client())
+            .withoutStorageClass(difference).entrySet().stream()
+                .map(set -> Ownership.named(set.getKey()) + ": " + set.getValue())
+                .toList(),
+        StorageClassCheck.FIX);
     expansion.dryRun(planner.spec().name(), target.writer());
     applier.dryRun(planner.spec().name(), withoutExpansion(difference));
     difference.metadata().dryRun(target.writer(), requests);

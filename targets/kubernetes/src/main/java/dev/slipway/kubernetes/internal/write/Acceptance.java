@@ -3,7 +3,11 @@ package dev.slipway.kubernetes.internal.write;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.write.KafkaWrite;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The deletions and the risks that a call has accepted. */
 @FunctionalInterface
@@ -60,5 +64,18 @@ public interface Acceptance {
           !"false".equals(object.getMetadata().getAnnotations().get("strimzi.io/managed"));
       default -> false;
     };
+  }
+
+  /** Checks whether a claim has never had a volume, and names no source of data. */
+  static boolean wasNeverBound(PersistentVolumeClaim claim) {
+    PersistentVolumeClaimSpec spec = claim.getSpec();
+    return claim.getStatus() != null
+        && "Pending".equals(claim.getStatus().getPhase())
+        && Stream.of(
+                spec.getVolumeName(),
+                spec.getSelector(),
+                spec.getDataSource(),
+                spec.getDataSourceRef())
+            .allMatch(Objects::isNull);
   }
 }

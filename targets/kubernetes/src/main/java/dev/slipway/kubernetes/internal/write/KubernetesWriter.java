@@ -138,6 +138,22 @@ public final class KubernetesWriter {
     return !admittedForDeletion(object).dryRun(isDryRun).delete().isEmpty();
   }
 
+  /** Sends the patch that stops a container for good. It counts as the deletion of its pod. */
+  public void stopContainer(Pod pod, Map<String, ?> patch) {
+    String json = client.getKubernetesSerialization().asJson(patch);
+    admittedForDeletion(pod).patch(context(PatchType.STRATEGIC_MERGE).build(), json);
+  }
+
+  /**
+   * Deletes a claim that was never bound. The API server refuses that with a conflict if the claim
+   * has changed since it was read.
+   */
+  public void deleteUnbound(PersistentVolumeClaim claim) {
+    Resource<PersistentVolumeClaim> resource = resource(claim);
+    admission.admitDeletionOfUnbound(claim);
+    resource.lockResourceVersion(claim.getMetadata().getResourceVersion()).delete();
+  }
+
   /** Deletes an object with a grace period. */
   public void delete(HasMetadata object, long graceSeconds) {
     admittedForDeletion(object).dryRun(isDryRun).withGracePeriod(graceSeconds).delete();

@@ -10,6 +10,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -192,11 +193,21 @@ public final class WriteAdmission implements KafkaAdmission {
   }
 
   void admitDeletion(HasMetadata object) {
+    admitDeletion(object, List.of(new Effect.Deletion(object)));
+  }
+
+  /** Admits the deletion of a claim in exactly this state. It has no effect without a volume. */
+  void admitDeletionOfUnbound(PersistentVolumeClaim claim) {
+    admitDeletion(
+        claim, Acceptance.wasNeverBound(claim) ? List.of() : List.of(new Effect.Deletion(claim)));
+  }
+
+  private void admitDeletion(HasMetadata object, List<Effect> effects) {
     if (!scope.permitsDeletion(object)) {
       throw new Refusals(scope).outside(object);
     }
     requireInUpdate(object);
-    requireAccepted(List.of(new Effect.Deletion(object)));
+    requireAccepted(effects);
     requireLease();
     log.add("delete", object);
   }

@@ -138,7 +138,7 @@ class RestartCausesTest {
             ExistingObjects.of(objects),
             existing.plan(),
             mayPatchPods,
-            new ChangedFields(PROVIDERS.serialization()))
+            new ChangedFields(PROVIDERS.serialization(), List.of()))
         .of(Set.of(POD), Map.of(POD, reported)).getOrDefault(POD, List.of()).stream()
             .map(Object::toString)
             .toList();

@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -510,5 +511,23 @@ class WriteAdmissionTest {
     assertThat(new Effect.Value(retention(null, 1), loss).deletesRecords()).isFalse();
     assertThat(List.of(retention(1, null), Delta.of(new Subject.Acl(READ), "", "read", null)))
         .noneMatch(delta -> new Effect.Value(delta, loss).deletesTopic());
+  }
+
+  @Test
+  void deletesClaimWithoutAcceptanceOnlyIfItWasNeverBound() {
+    PersistentVolumeClaim claim =
+        ((PersistentVolumeClaim) claim("prod"))
+            .edit()
+            .withNewSpec()
+            .endSpec()
+            .withNewStatus()
+            .withPhase("Pending")
+            .endStatus()
+            .build();
+
+    assertThat(refusal(() -> admission.admitDeletionOfUnbound(claim))).isEqualTo(ADMITTED);
+    assertThat(delete(claim)).isEqualTo(NOT_LISTED);
+    claim.getSpec().setVolumeName("volume");
+    assertThat(refusal(() -> admission.admitDeletionOfUnbound(claim))).isEqualTo(NOT_LISTED);
   }
 }

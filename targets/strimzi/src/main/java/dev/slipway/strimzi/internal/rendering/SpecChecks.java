@@ -367,6 +367,10 @@ record SpecChecks(ClusterSpec spec, ApiVersion api, Refusals refusals) {
     refusals.requireAbsent(
         "monitoring.agent", monitoring.agent(), "Strimzi's image has its own JMX exporter");
     refusals.requireAbsent("monitoring.prometheus", monitoring.prometheus(), reason);
+    refusals.requireAbsent(
+        "monitoring.placement",
+        monitoring.placement(),
+        "the Strimzi target doesn't place the lag exporter");
     refusals.requireDefault("monitoring.dashboards", monitoring.dashboards(), false, reason);
     refusals.requireDefault("monitoring.operator", monitoring.operator(), false, reason);
     refusals.requireDefault(

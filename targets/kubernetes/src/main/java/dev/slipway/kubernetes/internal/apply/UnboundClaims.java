@@ -1,0 +1,104 @@
+package dev.slipway.kubernetes.internal.apply;
+
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the claims that other storage replaces, since they were never bound and hold no data. An
+ * existing StatefulSet has to go with them, so it must have no other claims and no scheduled pod.
+ */
+public final class UnboundClaims {
+
+  private UnboundClaims() {}
+
+  /** Returns the StatefulSets, pods and claims to delete, in this order for each StatefulSet. */
+  public static List<HasMetadata> replaced(Stream<StatefulSet> wanted, ExistingObjects observed) {
+    return wanted.flatMap(set -> replaced(set, observed).stream()).toList();
+  }
+
+  private static List<HasMetadata> replaced(StatefulSet wanted, ExistingObjects observed) {
+    List<PersistentVolumeClaim> planned = VolumeExpansion.templates(wanted.getSpec());
+    // Nodes without volumes would start empty beside the data of others.
+    if (planned.isEmpty()
+        && !observed.all(PersistentVolumeClaim.class).allMatch(Acceptance::wasNeverBound)) {
+      return List.of();
+    }
+    Optional<StatefulSet> there = observed.like(wanted).map(StatefulSet.class::cast);
+    if (there.isEmpty()) {
+      return withPods(
+          claims(wanted, planned, observed).stream()
+              .filter(claim -> isUnused(claim, observed) && !hasTemplate(claim, planned))
+              .toList(),
+          observed);
+    }
+    List<PersistentVolumeClaim> templates = VolumeExpansion.templates(there.get().getSpec());
+    List<PersistentVolumeClaim> claims = claims(wanted, templates, observed);
+    List<HasMetadata> objects = withPods(claims, observed);
+    boolean isReplaced =
+        !claims.isEmpty()
+            && claims.stream().allMatch(claim -> isUnused(claim, observed))
+            && !templates.stream().allMatch(template -> hasTemplate(template, planned))
+            // A pod may use a claim that lacks the labels of the cluster.
+            && observed.all(Pod.class).filter(pod -> isOf(wanted, pod)).allMatch(objects::contains);
+    return isReplaced ? Stream.concat(there.stream(), objects.stream()).toList() : List.of();
+  }
+
+  private static List<PersistentVolumeClaim> claims(
+      StatefulSet set, List<PersistentVolumeClaim> templates, ExistingObjects observed) {
+    return observed
+        .all(PersistentVolumeClaim.class)
+        .filter(
+            claim ->
+                templates.stream()
+                    .anyMatch(
+                        template -> VolumeExpansion.ordinal(set, template, claim).isPresent()))
+        .toList();
+  }
+
+  private static boolean isUnused(PersistentVolumeClaim claim, ExistingObjects observed) {
+    return Acceptance.wasNeverBound(claim)
+        && pods(claim, observed).allMatch(pod -> pod.getSpec().getNodeName() == null);
+  }
+
+  private static boolean hasTemplate(
+      PersistentVolumeClaim claim, List<PersistentVolumeClaim> templates) {
+    return templates.stream()
+        .anyMatch(
+            template ->
+                Objects.equals(
+                        template.getSpec().getStorageClassName(),
+                        claim.getSpec().getStorageClassName())
+                    && !VolumeExpansion.isLarger(template, claim)
+                    && !VolumeExpansion.isLarger(claim, template));
+  }
+
+  private static List<HasMetadata> withPods(
+      List<PersistentVolumeClaim> claims, ExistingObjects observed) {
+    List<HasMetadata> objects = new ArrayList<>();
+    claims.stream().flatMap(claim -> pods(claim, observed)).distinct().forEach(objects::add);
+    objects.addAll(claims);
+    return objects;
+  }
+
+  private static Stream<Pod> pods(PersistentVolumeClaim claim, ExistingObjects observed) {
+    return observed
+        .all(Pod.class)
+        .filter(pod -> claim.getMetadata().getName().endsWith("-" + pod.getMetadata().getName()));
+  }
+
+  private static boolean isOf(StatefulSet set, Pod pod) {
+    return pod.getMetadata()
+        .getName()
+        .replaceFirst("-\\d+$", "")
+        .equals(set.getMetadata().getName());
+  }
+}

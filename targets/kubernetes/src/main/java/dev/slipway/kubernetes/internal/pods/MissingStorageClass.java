@@ -1,0 +1,70 @@
+package dev.slipway.kubernetes.internal.pods;
+
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes the Events of a claim whose StorageClass is missing. An account that may not list
+ * StorageClasses has no other source.
+ */
+public final class MissingStorageClass {
+
+  private MissingStorageClass() {}
+
+  /** Reads the unbound claims of a pod and their Events, and returns the problem with its fix. */
+  public static Optional<String> of(Pod pod, KubernetesClient client) {
+    String namespace = pod.getMetadata().getNamespace();
+    List<String> claims =
+        pod.getSpec().getVolumes().stream()
+            .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
+            .flatMap(
+                source ->
+                    client
+                        .persistentVolumeClaims()
+                        .inNamespace(namespace)
+                        .withField("metadata.name", source.getClaimName())
+                        .list()
+                        .getItems()
+                        .stream())
+            .filter(Acceptance::wasNeverBound)
+            .map(claim -> claim.getMetadata().getUid())
+            .toList();
+    return claims.stream()
+        .flatMap(
+            uid ->
+                client
+                    .v1()
+                    .events()
+                    .inNamespace(namespace)
+                    .withField("involvedObject.uid", uid)
+                    .list()
+                    .getItems()
+                    .stream())
+        .flatMap(event -> in(event).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> in(Event event) {
+    String message = String.valueOf(event.getMessage());
+    boolean isMissing =
+        switch (String.valueOf(event.getReason())) {
+          case "ProvisioningFailed" ->
+              message.matches("storageclass\\.storage\\.k8s\\.io \".*\" not found");
+          case "FailedBinding" -> message.endsWith("no storage class is set");
+          default -> false;
+        };
+    return isMissing
+        ? Optional.of(
+            "PersistentVolumeClaim "
+                + event.getInvolvedObject().getName()
+                + " gets no volume: "
+                + message
+                + "\n    fix: name a class that 'kubectl get storageclass' lists, as in storage(persistent(\"10Gi\", \"CLASS\")), and deploy again")
+        : Optional.empty();
+  }
+}

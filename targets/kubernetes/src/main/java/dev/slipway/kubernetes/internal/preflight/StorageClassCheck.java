@@ -1,0 +1,77 @@
+package dev.slipway.kubernetes.internal.preflight;
+
+import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.model.PrintableText;
+import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds StatefulSets whose new claims would get no volume, because their class is missing. */
+public final class StorageClassCheck {
+
+  /** The fix for each finding. */
+  public static final String FIX =
+      "name an existing class, as in storage(persistent(\"10Gi\", \"CLASS\")), or create the missing class or PersistentVolumes for it";
+
+  private static final int MAX_NAMES = 10;
+
+  private StorageClassCheck() {}
+
+  /** Returns the templates from which a StatefulSet would create claims, besides existing ones. */
+  static List<PersistentVolumeClaim> neededTemplates(StatefulSet set, List<String> existing) {
+    return VolumeExpansion.templates(set.getSpec()).stream()
+        .filter(
+            template ->
+                IntStream.range(0, set.getSpec().getReplicas())
+                    .mapToObj(
+                        ordinal ->
+                            template.getMetadata().getName()
+                                + "-"
+                                + set.getMetadata().getName()
+                                + "-"
+                                + ordinal)
+                    .anyMatch(claim -> !existing.contains(claim)))
+        .toList();
+  }
+
+  /** Returns the reason why no class provides a volume for a claim; empty if one does. */
+  static Optional<String> whyNoClass(PersistentVolumeClaim claim, List<StorageClass> classes) {
+    String name = claim.getSpec().getStorageClassName();
+    List<String> names = classes.stream().map(one -> one.getMetadata().getName()).sorted().toList();
+    // The empty name asks for existing volumes without a class.
+    if (name == null
+        ? classes.stream().anyMatch(StorageClassCheck::isDefault)
+        : name.isEmpty() || names.contains(name)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        (name == null
+                ? "it names no StorageClass, and the Kubernetes cluster has no default class"
+                : "the StorageClass '" + PrintableText.escaped(name) + "' does not exist")
+            + (names.isEmpty()
+                ? "; there is no StorageClass at all"
+                : "; existing classes: " + ShortList.of(names, MAX_NAMES)));
+  }
+
+  private static boolean isDefault(StorageClass one) {
+    return Stream.of("storageclass.kubernetes.io", "storageclass.beta.kubernetes.io")
+        .anyMatch(
+            prefix ->
+                "true"
+                    .equals(one.getMetadata().getAnnotations().get(prefix + "/is-default-class")));
+  }
+
+  /** Checks whether a free volume has the class of a claim, which then needs no StorageClass. */
+  static boolean fits(PersistentVolume volume, PersistentVolumeClaim claim) {
+    return (volume.getSpec().getClaimRef() == null || UnknownVolumeCheck.isReserved(volume))
+        && Objects.requireNonNullElse(volume.getSpec().getStorageClassName(), "")
+            .equals(Objects.requireNonNullElse(claim.getSpec().getStorageClassName(), ""));
+  }
+}

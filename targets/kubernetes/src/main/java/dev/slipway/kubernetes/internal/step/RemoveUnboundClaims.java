@@ -1,0 +1,112 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.change.ChangeItem;
+import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.detail.ChangeReason;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Deletes the {@linkplain dev.slipway.kubernetes.internal.apply.UnboundClaims claims that were
+ * never bound}, with their pods and StatefulSets. Later steps create them with the specified
+ * storage.
+ */
+final class RemoveUnboundClaims implements DeploymentStep {
+
+  @Override
+  public Kind kind() {
+    return Kind.REMOVE;
+  }
+
+  @Override
+  public List<ChangeStep> changes(Difference difference) {
+    return DeploymentSteps.step(
+        Kind.REMOVE,
+        "unbound claims",
+        difference.observed().replaced().stream()
+            .map(object -> ChangeItem.of(Action.REMOVE, object, ChangeReason.NEVER_BOUND.of()))
+            .toList());
+  }
+
+  @Override
+  public void run(Rollout rollout) {
+    DeployContext context = rollout.context();
+    List<HasMetadata> claims = new ArrayList<>();
+    for (HasMetadata object : rollout.difference().observed().replaced()) {
+      if (!(object instanceof PersistentVolumeClaim claim)) {
+        // The StatefulSet would create its claims again.
+        context.writer().delete(object, DeletionPropagation.FOREGROUND);
+        awaitDeletion(object, rollout);
+      } else if (deleteIfUnbound(claim, context)) {
+        claims.add(claim);
+      } else {
+        context
+            .tracker()
+            .warn(
+                "volumes",
+                Ownership.named(claim)
+                    + " is kept with its former storage, since it has just got a volume");
+      }
+    }
+    claims.forEach(claim -> awaitDeletion(claim, rollout));
+  }
+
+  private static boolean deleteIfUnbound(PersistentVolumeClaim claim, DeployContext context) {
+    return context
+        .tracker()
+        .deadline()
+        .retry(
+            Duration.ofMillis(200),
+            () -> {
+              PersistentVolumeClaim now = context.client().resource(claim).get();
+              if (now != null && Acceptance.wasNeverBound(now)) {
+                context.writer().deleteUnbound(now);
+                return true;
+              }
+              return now == null;
+            },
+            e ->
+                e instanceof KubernetesClientException refusal
+                    && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT);
+  }
+
+  private static void awaitDeletion(HasMetadata object, Rollout rollout) {
+    DeployContext context = rollout.context();
+    try {
+      context
+          .client()
+          .resource(object)
+          .waitUntilCondition(
+              there ->
+                  there == null
+                      || !there.getMetadata().getUid().equals(object.getMetadata().getUid()),
+              Math.max(1, context.tracker().left().toMillis()),
+              TimeUnit.MILLISECONDS);
+    } catch (KubernetesClientTimeoutException e) {
+      throw new NotReadyException(
+          FailureCode.TIMED_OUT,
+          "Cluster '"
+              + rollout.plan().name()
+              + "': "
+              + Ownership.named(object)
+              + " is still being deleted\n  fix: deploy again to continue",
+          List.of(),
+          e);
+    }
+  }
+}
