@@ -64,6 +64,17 @@ class FileSelectionTest {
   }
 
   @Test
+  void refusesPlainFilesOfTwoNamespaces() throws IOException {
+    Path prod = write("prod/orders.yaml", topic("orders") + "  namespace: prod\n");
+    write("test/orders.yaml", topic("orders") + "  namespace: test\n");
+    write("test/trials.yaml", topic("trials") + "  namespace: test\n");
+
+    assertThatThrownBy(() -> topics(folder))
+        .hasMessageContainingAll("one namespace for one cluster", "prod", "test", "pass a list");
+    assertThat(topics(prod)).containsExactly("orders");
+  }
+
+  @Test
   void readsKustomizationsThatIncludeEachOther() throws IOException {
     kustomization("a", "../b", "");
     kustomization("b", "../a", "");

@@ -137,6 +137,9 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
         watched.skip();
       }
     }
+    for (Kind kind : List.of(Kind.POOL, Kind.TOPIC, Kind.USER)) {
+      requireOneNamespace(parts.stream().filter(part -> is(part, kind)).toList());
+    }
     List<Field> distinct = withoutCopies(parts);
     Map<List<String>, Field> byName = new HashMap<>();
     for (Field part : distinct) {
@@ -150,6 +153,32 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
       }
     }
     return new ResourceSelection(kafka, distinct, listed);
+  }
+
+  /** Refuses resources of several environments, since an operator watches one namespace. */
+  private static void requireOneNamespace(List<Field> ofOneKind) {
+    List<String> namespaces = namespaces(ofOneKind);
+    if (namespaces.size() > 1) {
+      throw ofOneKind.stream()
+          .map(part -> part.get("metadata", "namespace"))
+          .filter(namespace -> namespace.is(namespaces.get(1)))
+          .findFirst()
+          .orElseThrow()
+          .invalid(
+              "one namespace for one cluster, but its resources are in "
+                  + ShortList.of(namespaces, MAX_NAMES)
+                  + "; pass a list with the files of one of them");
+    }
+  }
+
+  /** Returns the namespaces that resources name, without variables. */
+  private static List<String> namespaces(List<Field> resources) {
+    return resources.stream()
+        .map(resource -> resource.get("metadata", "namespace"))
+        .filter(namespace -> !namespace.hasPlaceholder())
+        .flatMap(namespace -> namespace.peek().stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns the reason if the operator doesn't watch the namespace of a resource. */
@@ -193,7 +222,9 @@ record ResourceSelection(Field kafka, List<Field> parts, List<Field> listed) {
     for (Field resource : resources) {
       Field earlier =
           first.putIfAbsent(List.of(resource.get("kind").required(), name(resource)), resource);
-      if (earlier != null && earlier.get("spec").hasContentOf(resource.get("spec"))) {
+      if (earlier != null
+          && earlier.get("spec").hasContentOf(resource.get("spec"))
+          && namespaces(List.of(earlier, resource)).size() < 2) {
         resource.skip();
       } else {
         distinct.add(resource);
