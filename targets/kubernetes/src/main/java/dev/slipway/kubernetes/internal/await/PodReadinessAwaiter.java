@@ -237,7 +237,9 @@ public final class PodReadinessAwaiter {
       boolean healsNot =
           health.map(PodHealth::permanent).orElse(false)
               || pod.map(there -> detectFatalExit(name, there)).orElse(false)
-              || detectLastingRefusal(name, pod.isPresent());
+              // Kubernetes warns of the image with which a broker is stopped.
+              || (pod.filter(PodHealth::isStopping).isEmpty()
+                  && detectLastingRefusal(name, pod.isPresent()));
       permanent |= healsNot && !toBeRestarted.contains(name);
     }
     if (permanent) {
