@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExistingZooKeeper;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.problem.Problem;
@@ -37,6 +38,18 @@ class EmbeddedFixesTest {
         .extracting(Problem::fix)
         .containsExactly(
             "remove the option, deploy Twin.of(spec).spec(), or choose another target");
+  }
+
+  @Test
+  void namesKafkaOfConfluentsTag() {
+    ClusterSpec spec =
+        SPEC.toBuilder().quorum(new CombinedKraft()).kafka(k -> k.version("7.4.0")).build();
+
+    assertThat(Planner.problems(spec, Samples.loopback(spec)))
+        .filteredOn(problem -> problem.code() == ProblemCode.TARGET_VERSION)
+        .extracting(Problem::fix)
+        .containsExactly(
+            "use a version of Apache Kafka, or leave the version out; Confluent's tag 7.4.0 has Kafka 3.4");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
 import dev.slipway.core.target.TestTargetProvider;
+import java.nio.file.Path;
 import java.util.ServiceLoader;
 import org.apiguardian.api.API;
 
@@ -33,10 +34,12 @@ public final class EmbeddedTestTargets implements TestTargetProvider {
   private record Loopback(EmbeddedTarget target) implements TestTarget {
     @Override
     public Deployment deploy(Request request) {
+      EmbeddedTarget withPlugins =
+          target.plugins(ClassPathPlugins.of(request.spec()).toArray(Path[]::new));
       if (request.reused()) {
-        return target.reused().deploy(request.spec());
+        return withPlugins.reused().deploy(request.spec());
       }
-      EmbeddedTarget chosen = request.networkFaults() ? target.networkFaults() : target;
+      EmbeddedTarget chosen = request.networkFaults() ? withPlugins.networkFaults() : withPlugins;
       return (request.oneProcessPerNode() ? chosen.oneProcessPerNode() : chosen)
           .deploy(request.spec());
     }

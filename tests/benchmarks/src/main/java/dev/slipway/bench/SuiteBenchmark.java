@@ -11,15 +11,39 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Measures a test suite with {@code @SlipwayKafka} and with {@code @EmbeddedKafka}, each in a new
- * JVM, in turn. Each class has its own topics and three tests, and three of four classes have an
- * application context. Needs Linux and Maven.
+ * Measures a test suite with an annotation of Slipway and with Spring's, each in a new JVM, in
+ * turn. By default each class has three tests, and three of four classes have an application
+ * context. Needs Linux and Maven.
  */
 public final class SuiteBenchmark {
-  private static final List<String> ANNOTATIONS =
+  private static final String SPRING = "org.springframework.kafka.test.context.EmbeddedKafka";
+  private static final String MOVED = "dev.slipway.spring.EmbeddedKafka";
+  private static final String SHARED = "dev.slipway.spring.SlipwayKafka";
+  private static final String DIRTIES = "@org.springframework.test.annotation.DirtiesContext";
+
+  /**
+   * A suite. With a shared cluster, each class has its own topics, which isolate it.
+   *
+   * @param dirties the annotation that dirties contexts; empty for none
+   * @param tests the base class with the tests of each class; empty for the usual mix
+   */
+  private record Row(String name, String annotation, int classes, String dirties, String tests) {}
+
+  private static final List<Row> ROWS =
       List.of(
-          "org.springframework.kafka.test.context.EmbeddedKafka",
-          "dev.slipway.spring.SlipwayKafka");
+          new Row("EmbeddedKafka, 20, each dirtied", MOVED, 20, DIRTIES, ""),
+          new Row(
+              "EmbeddedKafka, 5 of 10 tests, dirtied after each test",
+              MOVED,
+              5,
+              DIRTIES
+                  + "(classMode = "
+                  + DIRTIES.substring(1)
+                  + ".ClassMode.AFTER_EACH_TEST_METHOD)",
+              "TenTests"),
+          new Row("SlipwayKafka, 20, dirtied", SHARED, 20, DIRTIES, ""),
+          new Row("SlipwayKafka, 100, dirtied", SHARED, 100, DIRTIES, ""),
+          new Row("SlipwayKafka, 20, cached", SHARED, 20, "", ""));
   private static final long SAMPLE_MILLIS = 250;
 
   private final Path sources;
@@ -43,20 +67,17 @@ public final class SuiteBenchmark {
             Path.of(arguments[1]).resolveSibling("suite"),
             Files.createDirectories(Path.of(arguments[2]).resolveSibling("suite")));
     String spring = benchmark.resolveSpring();
-    List<String> classPaths = List.of(spring, spring + ":" + arguments[3]);
+
     benchmark.run(List.of(jdk("java"), "-cp", arguments[3], "dev.slipway.embedded.PrepareArchive"));
     System.out.println(
         "| classes | Spring s | Slipway s | ratio | Spring MiB | Slipway MiB | ratio |\n|---|---|---|---|---|---|---|");
-    for (int classes : List.of(20, 100)) {
-      for (boolean isDirtied : List.of(true, false)) {
-        String row = classes + (isDirtied ? ", dirtied" : ", cached");
-        if (Pattern.compile(arguments[4]).matcher(row).find()) {
-          benchmark.compare(
-              row,
-              benchmark.compile(ANNOTATIONS.get(0), classPaths.get(0), classes, isDirtied),
-              benchmark.compile(ANNOTATIONS.get(1), classPaths.get(1), classes, isDirtied),
-              Integer.parseInt(arguments[0]));
-        }
+    for (Row row : ROWS) {
+      if (Pattern.compile(arguments[4]).matcher(row.name()).find()) {
+        benchmark.compare(
+            row.name(),
+            benchmark.compile(SPRING, spring, row),
+            benchmark.compile(row.annotation(), spring + ":" + arguments[3], row),
+            Integer.parseInt(arguments[0]));
       }
     }
   }
@@ -76,21 +97,23 @@ public final class SuiteBenchmark {
   }
 
   /** Writes and compiles the test classes, and returns the command that runs them. */
-  private List<String> compile(String annotation, String classPath, int classes, boolean isDirtied)
+  private List<String> compile(String annotation, String classPath, Row row)
       throws IOException, InterruptedException {
     Path folder = Files.createDirectories(work.resolve(annotation));
     List<String> command =
         new ArrayList<>(List.of(jdk("java"), "-cp", folder + ":" + classPath, "Suite"));
     StringBuilder text = new StringBuilder();
-    for (int i = 0; i < classes; i++) {
+    for (int i = 0; i < row.classes(); i++) {
       text.append(
           "%s @%s(partitions = 2, topics = {\"orders-%d\", \"returns\"}) class Test%d extends %s {}%n"
               .formatted(
-                  isDirtied ? "@org.springframework.test.annotation.DirtiesContext" : "",
+                  row.dirties(),
                   annotation,
+                  row.annotation().equals(SHARED) ? i : 0,
                   i,
-                  i,
-                  i % 4 == 3 ? "WithoutContext" : "WithContext"));
+                  !row.tests().isEmpty()
+                      ? row.tests()
+                      : i % 4 == 3 ? "WithoutContext" : "WithContext"));
       command.add("Test" + i);
     }
     run(

@@ -69,6 +69,8 @@ class ConsumersTest {
         "quarkus",
         "group-types",
         "spring-kafka-test-4.1",
+        "differential-3.3",
+        "differential-4.1",
         "backup",
         "connect",
         "embedded",

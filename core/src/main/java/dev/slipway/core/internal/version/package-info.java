@@ -6,6 +6,7 @@
       "dev.slipway.embedded.*",
       "dev.slipway.kubernetes.*",
       "dev.slipway.node.*",
+      "dev.slipway.spring.*",
       "dev.slipway.strimzi.*",
       "dev.slipway.verify.*"
     })

@@ -48,7 +48,8 @@ public final class VersionChecks {
           "kafka.version",
           inputs.spec().kafka().version(),
           String.join(" or ", facts.availableKafkaVersions()) + ", the versions of this target",
-          "use one of these versions, or " + FROM_FOLDER);
+          ofConfluent(inputs.spec().kafka().version())
+              .orElse("use one of these versions, or " + FROM_FOLDER));
     } else {
       missing.forEach(version -> reportNotBundled(version, problems));
     }
@@ -187,10 +188,23 @@ public final class VersionChecks {
         version.there + ", the version of this target",
         !version.place.equals("kafka.version")
             ? "leave the version out, or deploy on Kubernetes"
-            : KafkaSpec.isSinceFour(version.specified) && !KafkaSpec.isSinceFour(version.there)
-                ? "add the artifact dev.slipway:slipway-kafka-server-4.3 for 4.3.1, or "
-                    + FROM_FOLDER
-                : "use the version " + version.there + ", or " + FROM_FOLDER);
+            : ofConfluent(version.specified)
+                .orElse(
+                    KafkaSpec.isSinceFour(version.specified)
+                            && !KafkaSpec.isSinceFour(version.there)
+                        ? "add the artifact dev.slipway:slipway-kafka-server-4.3 for 4.3.1, or "
+                            + FROM_FOLDER
+                        : "use the version " + version.there + ", or " + FROM_FOLDER));
+  }
+
+  /** Returns the fix for a tag of Confluent's images 7 and 8, which have Kafka 3 and 4. */
+  private static Optional<String> ofConfluent(String version) {
+    return Version.of(version)
+        .filter(tag -> tag.major() == 7 || tag.major() == 8)
+        .map(
+            tag ->
+                "use a version of Apache Kafka, or leave the version out; Confluent's tag %s has Kafka %d.%d"
+                    .formatted(version, tag.major() - 4, tag.minor()));
   }
 
   /** A specified version, and the one that the target runs. */
