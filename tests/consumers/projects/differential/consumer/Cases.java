@@ -51,7 +51,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 final class Cases {
   static final List<Class<?>> IN_ORDER =
       List.of(
-          Cached.class, CachedAgain.class, BeforeClass.class, AfterClass.class, AfterEach.class, BeforeEach.class, ByMethod.class, OwnAnnotation.class, Enclosing.class, WithoutContext.class, WithoutContextAgain.class, LateProperties.class, OwnAddress.class, Latest.class, Counting.class, Attributes.class);
+          Cached.class, CachedAgain.class, BeforeClass.class, AfterClass.class, AfterEach.class, BeforeEach.class, ByMethod.class, OwnAnnotation.class, Enclosing.class, WithoutContext.class, WithoutContextAgain.class, LateProperties.class, OwnAddress.class, Latest.class, Counting.class, Attributes.class, Destroyed.class);
 
   private Cases() {}
 
@@ -176,16 +176,20 @@ final class Cases {
     @Nested
     @EmbeddedKafka(topics = "marks", partitions = 1)
     class OwnContext {
+      @Autowired EmbeddedKafkaBroker own;
+
       @Test
-      void first(@Autowired EmbeddedKafkaBroker own) throws Exception {
+      void first() throws Exception {
         useFirst(own);
       }
     }
 
     @Nested
     class SameContext {
+      @Autowired EmbeddedKafkaBroker same;
+
       @Test
-      void firstFails(@Autowired EmbeddedKafkaBroker same) throws Exception {
+      void firstFails() throws Exception {
         useFirst(same);
       }
     }
@@ -342,9 +346,12 @@ final class Cases {
         assertThat(consumer.partitionsFor("marks")).allMatch(one -> one.replicas().length == 2);
       }
     }
+  }
 
+  @DirtiesContext
+  static class Destroyed extends Base {
     @Test
-    void writeAfterDestructionFails(EmbeddedKafkaBroker broker) throws Exception {
+    void writeFails() throws Exception {
       Map<String, Object> settings = Map.of("bootstrap.servers", broker.getBrokersAsString(), "max.block.ms", 1_000);
       broker.destroy();
       try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
