@@ -792,27 +792,12 @@
         </file>
       </activation>
       <dependencyManagement>
-        <!-- Later releases than those that Kafka names. -->
+        <!-- A later release than Kafka names. The BOM has those of the compression libraries. -->
         <dependencies>
-          <dependency>
-            <groupId>at.yawk.lz4</groupId>
-            <artifactId>lz4-java</artifactId>
-            <version>1.11.4</version>
-          </dependency>
-          <dependency>
-            <groupId>com.github.luben</groupId>
-            <artifactId>zstd-jni</artifactId>
-            <version>1.5.7-28</version>
-          </dependency>
           <dependency>
             <groupId>org.bitbucket.b_c</groupId>
             <artifactId>jose4j</artifactId>
             <version>0.9.7</version>
-          </dependency>
-          <dependency>
-            <groupId>org.xerial.snappy</groupId>
-            <artifactId>snappy-java</artifactId>
-            <version>1.1.10.12</version>
           </dependency>
         </dependencies>
       </dependencyManagement>

@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
 
   <name>Slipway BOM</name>
-  <description>The versions of all published modules, and of istio-model.</description>
+  <description>The versions of all published modules, of istio-model, and of Kafka's compression libraries.</description>
 
   <licenses>
     <license>
@@ -151,6 +151,22 @@
         <groupId>io.fabric8</groupId>
         <artifactId>istio-model</artifactId>
         <version>7.5.2</version>
+      </dependency>
+      <!-- The compression libraries of the server artifacts, which are later than those that kafka-clients names. -->
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.11.4</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>1.5.7-28</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>1.1.10.12</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
