@@ -4,7 +4,8 @@
  * <p>A description begins with {@code cluster()}, continues with the metadata storage, such as
  * {@code zookeeper}, and with {@code kafka}, and is then complete. Further options follow in any
  * order. Each method returns a new <em>stage</em>, an immutable object that offers only the methods
- * that are valid next, so that invalid descriptions do not compile.
+ * that are valid next, so a missing or misplaced step does not compile. Values are checked when the
+ * specification is built and planned.
  *
  * <pre>{@code
  * ClusterSpec spec =

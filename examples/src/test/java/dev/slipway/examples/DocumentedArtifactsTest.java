@@ -57,9 +57,14 @@ class DocumentedArtifactsTest {
       types.add(type);
     }
 
+    String overview = Files.readString(docs.resolve("overview.html"));
     assertThat(types)
         .hasSize(25)
-        .isEqualTo(find("\\{@link (\\S+)}", Files.readString(docs.resolve("overview.html"))));
+        .isEqualTo(
+            find("\\{@link (\\S+)}", overview.substring(0, overview.indexOf("Write a plug-in"))));
+    assertThat(overview)
+        .contains(
+            find("(?s)```java\\n(.*?)```", Files.readString(docs.resolve("../README.md"))).get(0));
   }
 
   private List<String> importsWithoutArtifact(Document page) {
