@@ -6,8 +6,6 @@ import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** An example that deploys the specification of a tenant and verifies the cluster. */
@@ -19,14 +17,13 @@ public final class DeployFromJson {
    *
    * @param arguments the file with the specification
    */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) {
     if (arguments.length != 1) {
       throw new IllegalArgumentException(
           "Pass one file with a specification, such as examples/tenant.json.");
     }
     ClusterSpec spec =
-        SpecJson.of(DeployFromJson.class.getClassLoader())
-            .read(Files.readString(Path.of(arguments[0])));
+        SpecJson.of(DeployFromJson.class.getClassLoader()).read(Path.of(arguments[0]));
     try (KubernetesClient client = new KubernetesClientBuilder().build();
         KubernetesDeployment kafka = KubernetesTarget.of(client).deploy(spec)) {
       kafka.verify().orThrow();

@@ -1,11 +1,9 @@
 package dev.slipway.core.configuration;
 
+import dev.slipway.core.internal.text.UserText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -20,7 +18,6 @@ import java.util.TreeMap;
  * @param properties the properties with their values unchanged; empty if the file doesn't exist
  */
 record UserFile(Path path, Map<String, String> properties) {
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /**
    * Reads the file.
@@ -36,8 +33,8 @@ record UserFile(Path path, Map<String, String> properties) {
       return new UserFile(path, Map.of());
     }
     Properties properties = new Properties();
-    try {
-      properties.load(new StringReader(text(Files.readAllBytes(path))));
+    try (InputStream content = Files.newInputStream(path)) {
+      properties.load(new StringReader(UserText.ofProperties(path.toString(), content)));
     } catch (IOException e) {
       throw new IllegalArgumentException(
           path + ": can't be read: " + e + " (expected: a readable text file)", e);
@@ -48,31 +45,5 @@ record UserFile(Path path, Map<String, String> properties) {
     Map<String, String> all = new TreeMap<>();
     properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
     return new UserFile(path, all);
-  }
-
-  /** Decodes text in the encodings that editors and shells write, including those of Windows. */
-  static String text(byte[] bytes) {
-    String text = new String(bytes, charset(bytes));
-    return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-  }
-
-  private static Charset charset(byte[] bytes) {
-    if (bytes.length > 1) {
-      int first = Byte.toUnsignedInt(bytes[0]);
-      int second = Byte.toUnsignedInt(bytes[1]);
-      // A byte order mark, or the first half of a Latin character.
-      if ((first == 0xFE && second == 0xFF) || first == 0) {
-        return StandardCharsets.UTF_16BE;
-      }
-      if ((first == 0xFF && second == 0xFE) || second == 0) {
-        return StandardCharsets.UTF_16LE;
-      }
-    }
-    try {
-      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-      return StandardCharsets.UTF_8;
-    } catch (CharacterCodingException older) {
-      return StandardCharsets.ISO_8859_1;
-    }
   }
 }

@@ -12,7 +12,25 @@ final class Envelope {
   /** The property by which editors find the JSON Schema. */
   private static final String SCHEMA = "$schema";
 
+  /** The prefix of properties that are ignored, so that they can hold anchors. */
+  private static final String EXTENSION = "x-";
+
   private Envelope() {}
+
+  /** Throws an exception if a document is a resource of Strimzi, or a list with one. */
+  static void refuseStrimzi(JsonNode root) {
+    if (root.path(VERSION).asText().contains(".strimzi.io/")) {
+      throw new MalformedSpecException(
+          "$." + VERSION,
+          JsonPath.text(root.path(VERSION)),
+          '"'
+              + SpecJson.API_VERSION
+              + "\"; read Strimzi's resources with StrimziResources.read of slipway-strimzi");
+    }
+    if (root.path("kind").asText().endsWith("List")) {
+      root.path("items").forEach(Envelope::refuseStrimzi);
+    }
+  }
 
   /**
    * Throws an exception if a document has another version or form, or contains {@code null}
@@ -23,6 +41,7 @@ final class Envelope {
       throw new MalformedSpecException(
           "$", JsonPath.text(root), "an object with " + VERSION + " and " + SPEC);
     }
+    refuseStrimzi(root);
     JsonNode version = root.path(VERSION);
     if (!version.isTextual() || !version.textValue().equals(SpecJson.API_VERSION)) {
       throw new MalformedSpecException(
@@ -30,7 +49,10 @@ final class Envelope {
     }
     for (Iterator<String> names = root.fieldNames(); names.hasNext(); ) {
       String name = names.next();
-      if (!name.equals(VERSION) && !name.equals(SPEC) && !name.equals(SCHEMA)) {
+      if (!name.equals(VERSION)
+          && !name.equals(SPEC)
+          && !name.equals(SCHEMA)
+          && !name.startsWith(EXTENSION)) {
         throw new MalformedSpecException(
             JsonPath.root().field(name).toString(), "unknown property", VERSION + ", " + SPEC);
       }

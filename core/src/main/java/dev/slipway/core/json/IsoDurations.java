@@ -23,7 +23,7 @@ final class IsoDurations extends SimpleModule {
   }
 
   private static final class Parser extends StdConverter<String, Duration> {
-    private static final Pattern USUAL = Pattern.compile("(\\d{1,9}) ?([DHMS])");
+    private static final Pattern USUAL = Pattern.compile("(?i)(P?)(\\d{1,9}) ?(MS|[YWDHMS])");
 
     @Override
     public Duration convert(String text) {
@@ -31,23 +31,36 @@ final class IsoDurations extends SimpleModule {
         return Duration.parse(TextFormat.QUANTITY.normalize(text));
       } catch (DateTimeParseException e) {
         throw new InvalidValueException(
-            "duration",
-            "'" + PrintableText.of(text) + "'",
-            "an ISO 8601 duration, such as " + example(text),
-            e);
+            "duration", "'" + PrintableText.of(text) + "'", expectation(text), e);
       }
     }
 
-    /**
-     * Returns the same duration in ISO 8601 if the text has a number and a common unit, otherwise
-     * {@code PT30S}.
-     */
-    private static String example(String text) {
-      Matcher usual = USUAL.matcher(text.strip().toUpperCase(Locale.ROOT));
+    /** Returns the advice, with the same duration if the text has a number and a common unit. */
+    private static String expectation(String text) {
+      Matcher usual = USUAL.matcher(text.strip());
       if (!usual.matches()) {
-        return "PT30S";
+        return "an ISO 8601 duration of days, hours, minutes and seconds, such as PT30S";
       }
-      return (usual.group(2).equals("D") ? "P" : "PT") + usual.group(1) + usual.group(2);
+      long number = Long.parseLong(usual.group(2));
+      String unit = usual.group(3);
+      String months = "P" + 31 * number + "D for months of 31 days";
+      String inDays = "a duration in days, such as ";
+      String iso = "an ISO 8601 duration, such as ";
+      return switch (unit.toUpperCase(Locale.ROOT)) {
+        case "Y" -> inDays + "P" + 365 * number + "D for years of 365 days";
+        case "W" -> inDays + "P" + 7 * number + "D for these weeks";
+        case "D" -> iso + "P" + number + "D";
+        case "M" ->
+            !usual.group(1).isEmpty()
+                ? inDays + months + "; PT" + number + "M is minutes"
+                : iso
+                    + "PT"
+                    + number
+                    + "M"
+                    + (unit.equals("m") ? "" : " for minutes, or " + months);
+        case "MS" -> iso + Duration.ofMillis(number);
+        default -> iso + "PT" + number + unit.toUpperCase(Locale.ROOT);
+      };
     }
   }
 }

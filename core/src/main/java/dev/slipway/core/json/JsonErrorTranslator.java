@@ -181,21 +181,41 @@ final class JsonErrorTranslator {
               .collect(Collectors.joining(", ", "an object with, for example, ", "")));
     }
     if (cause instanceof InvalidValueException invalid) {
-      return refused(invalid.name(), invalid.value(), invalid.expectation(), place);
+      return refused(invalid.name(), invalid.value(), invalid.expectation(), place, there);
     }
     String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     Matcher ofPlugIn = OF_PLUG_IN.matcher(message);
     return ofPlugIn.matches()
-        ? refused(ofPlugIn.group(1), ofPlugIn.group(2), ofPlugIn.group(3), place)
+        ? refused(ofPlugIn.group(1), ofPlugIn.group(2), ofPlugIn.group(3), place, there)
         : new MalformedSpecException(place.toString(), place.value(there), message);
   }
 
-  /** Reports a refused value, without its name if the path ends with that name. */
+  /**
+   * Reports a refused value at its property. The name in Java can have other parents than the
+   * document has, such as {@code zookeeper} for {@code quorum}.
+   */
   private static MalformedSpecException refused(
-      @Nullable String name, String value, String expectation, JsonPath place) {
-    boolean isNamed = name == null || place.toString().endsWith("." + name);
-    return new MalformedSpecException(
-        place.toString(), isNamed ? value : name + ": " + value, expectation);
+      @Nullable String name, String value, String expectation, JsonPath place, JsonNode there) {
+    if (name == null || place.toString().endsWith("." + name)) {
+      return new MalformedSpecException(place.toString(), value, expectation);
+    }
+    List<String> parts = List.of(name.split("\\.", -1));
+    for (int first = 0; first < Math.min(parts.size(), 2); first++) {
+      JsonPath path = place;
+      JsonNode node = there;
+      for (String part : parts.subList(first, parts.size())) {
+        path = path.field(part);
+        node = node.path(part);
+      }
+      if (!node.isMissingNode()) {
+        return new MalformedSpecException(path.toString(), value, expectation);
+      }
+    }
+    String own =
+        place.toString().endsWith(".quorum")
+            ? name.replaceFirst("^(zookeeper|kraft)\\.", "")
+            : name;
+    return new MalformedSpecException(place.toString(), own + ": " + value, expectation);
   }
 
   private static boolean isNumber(@Nullable Class<?> type) {

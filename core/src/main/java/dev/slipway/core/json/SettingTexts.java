@@ -13,6 +13,7 @@ final class SettingTexts {
   static void write(JsonNode spec) {
     JsonNode kafka = spec.path("kafka");
     writeSettings(spec.path("quorum"));
+    writeSettings(spec.path("migration").path("controllers"));
     writeSettings(kafka);
     kafka.path("topics").forEach(SettingTexts::writeSettings);
   }

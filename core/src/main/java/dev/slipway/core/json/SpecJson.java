@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.internal.yaml.ValueTooLongException;
 import dev.slipway.core.loading.ProviderSearch;
 import dev.slipway.core.model.ClusterSpec;
@@ -36,7 +37,9 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -187,11 +190,8 @@ public final class SpecJson {
    */
   public ClusterSpec read(String document) {
     String text = withoutByteOrderMark(document);
-    boolean isJson = JSON_START.matcher(text).lookingAt();
-    if (isJson) {
-      requireLimits(text);
-    }
-    JsonNode root = isJson ? parse(text) : YamlTree.parse(text);
+    boolean isJson = isJson(text);
+    JsonNode root = Templates.refuseUnrendered(text, this::tree);
     try {
       return convert(root, isJson ? mapper : yamlMapper());
     } catch (MalformedSpecException e) {
@@ -201,6 +201,29 @@ public final class SpecJson {
       OptionalInt line =
           isJson ? LineSearch.inJson(mapper, text, e.place()) : YamlTree.line(text, e.place());
       throw line.isPresent() ? e.inLine(line.getAsInt()) : e;
+    }
+  }
+
+  /**
+   * Reads a specification from a file of JSON or YAML, like {@link #read(String)}. The file is in
+   * UTF-8 or UTF-16, with or without a byte order mark.
+   *
+   * @throws MalformedSpecException if the file isn't one valid document
+   * @throws UncheckedIOException if the file can't be read, or has a byte of another encoding
+   * @throws IllegalArgumentException if the file has more than 32 MiB
+   */
+  public ClusterSpec read(Path file) {
+    return read(text(file.toAbsolutePath()));
+  }
+
+  private static String text(Path file) {
+    try {
+      return UserText.read(file).toString();
+    } catch (UserText.EncodingException e) {
+      throw new UncheckedIOException(e.getMessage(), new CharacterCodingException());
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "specification: " + file + " (expected: a readable file in UTF-8): " + e, e);
     }
   }
 
@@ -216,6 +239,18 @@ public final class SpecJson {
       throw new UncheckedIOException(
           "The resource " + SCHEMA + " of slipway-core can't be read.", e);
     }
+  }
+
+  private static boolean isJson(String text) {
+    return JSON_START.matcher(text).lookingAt();
+  }
+
+  private JsonNode tree(String text) {
+    if (!isJson(text)) {
+      return YamlTree.parse(text);
+    }
+    requireLimits(text);
+    return parse(text);
   }
 
   private ClusterSpec convert(JsonNode root, JsonMapper reader) {

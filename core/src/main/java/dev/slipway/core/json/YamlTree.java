@@ -90,7 +90,7 @@ final class YamlTree {
       if (first instanceof ScalarEvent scalar && scalar.getValue().isEmpty()) {
         count(1, 0, 0);
       } else if (!root.isMissingNode()) {
-        throw YamlErrors.at(first, "a second document", "one YAML document for each cluster");
+        throw secondDocument(root, first);
       } else if (first instanceof ScalarEvent) {
         // The text isn't quoted, since it may be a whole file with secrets.
         throw YamlErrors.at(
@@ -100,6 +100,18 @@ final class YamlTree {
       }
     }
     return root;
+  }
+
+  /** Returns the error for several documents, unless they are the resources of Strimzi. */
+  private MalformedSpecException secondDocument(JsonNode root, NodeEvent second) {
+    Envelope.refuseStrimzi(root);
+    Envelope.refuseStrimzi(value(second, 0));
+    while (events.hasNext()) {
+      if (events.next() instanceof NodeEvent further) {
+        Envelope.refuseStrimzi(value(further, 0));
+      }
+    }
+    return YamlErrors.at(second, "a second document", "one YAML document for each cluster");
   }
 
   private JsonNode value(Event event, int level) {
@@ -152,7 +164,7 @@ final class YamlTree {
     start.getTag().ifPresent(tag -> requireStandard(tag, start));
     count(2, 0, level);
     if (start instanceof MappingStartEvent) {
-      return object(level);
+      return object(level, start.isFlow());
     }
     ArrayNode list = JsonNodeFactory.instance.arrayNode();
     for (Event item = events.next(); !(item instanceof CollectionEndEvent); item = events.next()) {
@@ -161,7 +173,7 @@ final class YamlTree {
     return list;
   }
 
-  private ObjectNode object(int level) {
+  private ObjectNode object(int level, boolean hasBraces) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     Set<String> names = new HashSet<>();
     for (Event key = events.next(); !(key instanceof CollectionEndEvent); key = events.next()) {
@@ -177,6 +189,12 @@ final class YamlTree {
       JsonNode value = value(events.next(), level);
       if (name.equals("<<") && key instanceof ScalarEvent scalar && scalar.isPlain()) {
         merge(value, object, key);
+      } else if (value.isNull() && hasBraces && names.size() > 1 && !isBeforeColon(key)) {
+        throw YamlErrors.at(
+            key,
+            "a name without a value",
+            "quotes around a value with a comma, as in {cleanup.policy: \"compact,delete\"}; or "
+                + YamlErrors.PROPERTY);
       } else if (value.isNull() && (name.contains(":") || name.contains("="))) {
         throw YamlErrors.at(key, "a name without a value", YamlErrors.PROPERTY);
       } else {
@@ -184,6 +202,15 @@ final class YamlTree {
       }
     }
     return object;
+  }
+
+  private static boolean isBeforeColon(Event key) {
+    return key.getEndMark()
+        .filter(
+            end ->
+                end.getPointer() < end.getBuffer().length
+                    && end.getBuffer()[end.getPointer()] == ':')
+        .isPresent();
   }
 
   private String name(Event key, int level) {

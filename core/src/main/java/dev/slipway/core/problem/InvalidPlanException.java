@@ -24,7 +24,8 @@ public final class InvalidPlanException extends ProvisioningException {
             + "' ("
             + counts(problems)
             + ")"
-            + ShortList.lines("\n  - ", problems, MAX_NAMED));
+            + ShortList.lines("\n  - ", problems, MAX_NAMED)
+            + inDocuments(problems));
     this.problems = List.copyOf(problems);
   }
 
@@ -36,6 +37,20 @@ public final class InvalidPlanException extends ProvisioningException {
   @Override
   public FailureCode code() {
     return FailureCode.INVALID_SPECIFICATION;
+  }
+
+  /** Returns a line with the places that a document spells differently; empty if there are none. */
+  private static String inDocuments(List<Problem> problems) {
+    List<String> places =
+        problems.stream()
+            .filter(problem -> problem.severity() == Severity.ERROR)
+            .map(Problem::place)
+            .filter(place -> place.startsWith("zookeeper.") || place.startsWith("kraft."))
+            .distinct()
+            .limit(MAX_NAMED)
+            .map(place -> place + " is quorum" + place.substring(place.indexOf('.')))
+            .toList();
+    return places.isEmpty() ? "" : "\n  In JSON and YAML, " + String.join(", and ", places) + ".";
   }
 
   private static String counts(List<Problem> problems) {

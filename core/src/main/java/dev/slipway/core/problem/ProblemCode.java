@@ -219,7 +219,9 @@ public enum ProblemCode {
   /** A secured cluster permits everything on resources without ACLs. */
   OPEN_WITHOUT_ACLS("PLAN-151", "Resources without ACLs are open"),
   /** A topic, a user or an unfinished change that a call leaves as it is. */
-  PART_SKIPPED("PLAN-160", "Part of the cluster is left as it is");
+  PART_SKIPPED("PLAN-160", "Part of the cluster is left as it is"),
+  /** A number of cores that probably lacks its unit. */
+  AMOUNT_TOO_LARGE("PLAN-161", "Amount is probably too large");
 
   private final String id;
   private final String title;

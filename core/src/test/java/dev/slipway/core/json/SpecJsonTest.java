@@ -124,7 +124,7 @@ class SpecJsonTest {
           'kafka': {'brokers': '3'}                     | $.spec.kafka.brokers     | "3"                 | a whole number, without quotes
           'kafka': {'brokers': 3.5}                     | $.spec.kafka.brokers     | 3.5                 | a whole number
           'kafka': {'brokers': null}                    | $.spec.kafka.brokers     | null                | a value; leave the property out for its default
-          'kafka': {'brokers': 0}                       | $.spec.kafka             | kafka.brokers: 0    | >= 1
+          'kafka': {'brokers': 0}                       | $.spec.kafka.brokers     | 0                   | >= 1
           'kafka': {}                                   | $.spec.kafka             | no brokers          | an object with, for example, "brokers": 3
           'kafka': [3]                                  | $.spec.kafka             | a list              | an object
           'name': 'a'                                   | $.spec                   | no kafka            | an object with, for example, "kafka": {"brokers": 3}

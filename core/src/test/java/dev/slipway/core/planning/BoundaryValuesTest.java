@@ -134,6 +134,7 @@ class BoundaryValuesTest {
         kafka(
             k ->
                 k.brokers(3)
+                    .setting("config.providers", "env")
                     .setting("default.replication.factor", "${env:REPLICAS}")
                     .topic("t", topic -> topic.replicas(3)));
 

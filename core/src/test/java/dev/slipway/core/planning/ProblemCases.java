@@ -661,6 +661,7 @@ final class ProblemCases {
         kafka(
             k ->
                 k.brokers(3)
+                    .setting("config.providers", "env")
                     .setting("default.replication.factor", "${env:REPLICAS}")
                     .topic(TopicSpec.of("orders"))));
     lockouts();
@@ -1388,6 +1389,10 @@ final class ProblemCases {
         secured.toBuilder()
             .kafka(k -> k.setting("allow.everyone.if.no.acl.found", "true"))
             .build());
+    add(
+        "cores without a unit",
+        ProblemCode.AMOUNT_TOO_LARGE,
+        secured.toBuilder().kafka(k -> k.resources(r -> r.cpu("500"))).build());
     ClusterSpec restricted = cluster(c -> c.networkPolicies(p -> {}));
     add(
         "NetworkPolicies on one machine",

@@ -15,6 +15,7 @@ class ProblemTextsTest {
         Samples.kafka(
             k ->
                 k.brokers(3)
+                    .setting("config.providers", "env")
                     .setting("default.replication.factor", "${env:N}")
                     .topic(TopicSpec.builder().name("orders.").build()));
 

@@ -1,5 +1,6 @@
 package dev.slipway.verify.existing;
 
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
@@ -115,7 +116,7 @@ public final class ExistingCluster {
    */
   @CheckReturnValue
   public List<String> differencesFrom(Path file) {
-    return differencesFrom(SpecFile.read(file));
+    return differencesFrom(SpecJson.create().read(file));
   }
 
   /**

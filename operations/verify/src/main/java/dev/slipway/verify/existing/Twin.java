@@ -6,6 +6,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.version.KafkaJars;
 import dev.slipway.core.internal.version.ServerArtifacts;
 import dev.slipway.core.internal.version.Version;
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
@@ -62,7 +63,7 @@ public final class Twin {
    * @throws IllegalArgumentException if the file is larger than 32 MiB
    */
   public static Twin of(Path file) {
-    return of(SpecFile.read(file));
+    return of(SpecJson.create().read(file));
   }
 
   /**

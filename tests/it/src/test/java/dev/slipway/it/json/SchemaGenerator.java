@@ -67,6 +67,11 @@ final class SchemaGenerator {
     properties.putObject("$schema").put("type", "string");
     properties.putObject("apiVersion").put("type", "string").put("const", SpecJson.API_VERSION);
     properties.set("spec", reference(ClusterSpec.class));
+    root.putObject("patternProperties")
+        .putObject("^x-")
+        .put(
+            "description",
+            "Any value, which is ignored. It can hold the anchors of a YAML document.");
     root.putObject("definitions").setAll(definitions);
     return root;
   }

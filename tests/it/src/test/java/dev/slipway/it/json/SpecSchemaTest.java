@@ -6,6 +6,7 @@ import static dev.slipway.it.json.SpecDocuments.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,14 @@ class SpecSchemaTest {
   private static final Pattern OF_ONE_VALUE =
       Pattern.compile(
           "unknown property|: missing |expected: (a string|a list|an object|a whole number|true or false|>= \\d|1-65535|a value\\)|one of [A-Z]|a number with|cores|an ISO)");
+
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  private static final JsonNode SAMPLES =
+      tree(
+          "{\"string\": [\"1\"], \"integer\": [1], \"number\": [1, 1.5], \"boolean\": [true], \"array\": [[]]}");
+  private static final Pattern OF_TYPE =
+      Pattern.compile(
+          "a string|a list|an object|a whole number|true or false|one of |another value");
 
   private final Set<String> compared = new HashSet<>();
   private final List<String> disagreements = new ArrayList<>();
@@ -114,6 +124,77 @@ class SpecSchemaTest {
 
     assertThat(compared).hasSizeGreaterThan(200);
     assertThat(disagreements).isEmpty();
+  }
+
+  @Test
+  void readsEveryTypeThatSchemaAllowsAtEveryPlace() {
+    JsonNode schema = tree(GENERATED);
+    offerValues(
+        schema,
+        schema.path("properties").path("spec"),
+        "$.spec",
+        value -> tree("apiVersion: " + SpecJson.API_VERSION).set("spec", value));
+
+    assertThat(compared).hasSizeGreaterThan(500);
+    assertThat(disagreements).isEmpty();
+  }
+
+  /** Reads documents that have one value each. Other errors than a wrong type are expected. */
+  private void offerValues(
+      JsonNode root, JsonNode schema, String place, UnaryOperator<JsonNode> inDocument) {
+    if (schema.has("$ref")) {
+      offerValues(root, root.at(schema.path("$ref").asText().substring(1)), place, inDocument);
+    }
+    for (JsonNode part : schema.path("allOf")) {
+      JsonNode kind = part.at("/if/properties/kind/const");
+      offerValues(
+          root,
+          part.has("then") ? part.path("then") : part,
+          place,
+          value ->
+              inDocument.apply(
+                  value instanceof ObjectNode object && kind.isTextual()
+                      ? object.set("kind", kind)
+                      : value));
+    }
+    for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
+      if (!property.getKey().equals("kind")) {
+        offerValues(
+            root,
+            property.getValue(),
+            place + "." + property.getKey(),
+            value -> inDocument.apply(NODES.objectNode().set(property.getKey(), value)));
+      }
+    }
+    if (schema.path("additionalProperties").isObject()) {
+      offerValues(
+          root,
+          schema.path("additionalProperties"),
+          place + ".key",
+          value -> inDocument.apply(NODES.objectNode().set("key", value)));
+    }
+    if (schema.has("items")) {
+      offerValues(
+          root,
+          schema.path("items"),
+          place + "[0]",
+          value -> inDocument.apply(NODES.arrayNode().add(value)));
+    }
+    JsonNode types = schema.path("type");
+    for (JsonNode type : types.isArray() ? types : List.of(types)) {
+      for (JsonNode value :
+          schema.has("enum") ? schema.path("enum") : SAMPLES.path(type.asText())) {
+        String document = inDocument.apply(value).toString();
+        compared.add(document);
+        try {
+          JSON.read(document);
+        } catch (MalformedSpecException e) {
+          if (e.place().equals(place) && OF_TYPE.matcher(e.expectation()).lookingAt()) {
+            disagreements.add(document + ": " + e.getMessage());
+          }
+        }
+      }
+    }
   }
 
   private void changeEachProperty(JsonNode document, JsonNode node, String parent) {

@@ -34,11 +34,17 @@ final class SchemaRestrictions {
     present.fieldNames().forEachRemaining(keywords::add);
     keywords.removeAll(ANNOTATIONS);
     for (String keyword : keywords) {
-      compare(path + "/" + keyword, keyword, released.path(keyword), present.path(keyword));
+      compare(
+          path + "/" + keyword,
+          keyword,
+          released.path(keyword),
+          present.path(keyword),
+          !released.path("additionalProperties").asBoolean(true));
     }
   }
 
-  private void compare(String path, String keyword, JsonNode before, JsonNode now) {
+  private void compare(
+      String path, String keyword, JsonNode before, JsonNode now, boolean isClosed) {
     switch (keyword) {
       case "definitions", "properties" ->
           before
@@ -47,6 +53,8 @@ final class SchemaRestrictions {
                   one ->
                       compare(path + "/" + one.getKey(), one.getValue(), now.path(one.getKey())));
       case "items", "additionalProperties" -> compare(path, before, now);
+      case "patternProperties" ->
+          require(path, before.equals(now) || (before.isMissingNode() && isClosed));
       case "allOf" -> before.forEach(condition -> compareCondition(path, condition, now));
       case "required" -> require(path, elements(before).containsAll(elements(now)));
       case "enum", "type" ->

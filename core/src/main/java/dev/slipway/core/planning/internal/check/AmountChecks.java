@@ -1,5 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
+import dev.slipway.core.model.Cpu;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PrometheusSpec;
@@ -29,6 +30,9 @@ final class AmountChecks {
 
   private static final int MANY_GIBIBYTES_OF_DISK = 1_000;
 
+  /** The number of cores from which a value probably means millicores. */
+  private static final int MANY_CORES = 100;
+
   private final ProblemList problems;
 
   private AmountChecks(ProblemList problems) {
@@ -42,21 +46,36 @@ final class AmountChecks {
         .forEach(
             (role, nodes) -> {
               checks.checkVolume(role.program(), nodes.storage());
-              checks.checkMemory(role.program(), nodes.resources(), BESIDES_HEAP);
+              checks.checkResources(role.program(), nodes.resources(), BESIDES_HEAP);
             });
     inputs.monitoring().flatMap(MonitoringSpec::prometheus).ifPresent(checks::checkPrometheus);
   }
 
   private void checkPrometheus(PrometheusSpec prometheus) {
     checkVolume("monitoring.prometheus", prometheus.storage());
-    checkMemory("monitoring.prometheus", prometheus.resources(), MIN_PROCESS);
+    checkResources("monitoring.prometheus", prometheus.resources(), MIN_PROCESS);
   }
 
-  private void checkMemory(String place, ResourcesSpec resources, DataSize min) {
+  private void checkResources(String place, ResourcesSpec resources, DataSize min) {
     String of = place + ".resources.";
+    checkCpu(of + "cpu", resources.cpu());
+    checkCpu(of + "cpuLimit", resources.cpuLimit());
     check(of + "memory", resources.memory(), min, MANY_GIBIBYTES_OF_MEMORY);
     check(of + "memoryRequest", resources.memoryRequest(), min, MANY_GIBIBYTES_OF_MEMORY);
     check(of + "heap", resources.heap(), MIN_PROCESS, MANY_GIBIBYTES_OF_MEMORY);
+  }
+
+  private void checkCpu(String place, Optional<Cpu> amount) {
+    amount
+        .filter(given -> given.millis() >= MANY_CORES * 1_000 && given.millis() % 1_000 == 0)
+        .ifPresent(
+            given ->
+                problems.warning(
+                    ProblemCode.AMOUNT_TOO_LARGE,
+                    place,
+                    given + " cores",
+                    "fewer than " + MANY_CORES + ", since few Kubernetes nodes have more",
+                    "did you mean " + given + "m?"));
   }
 
   private void checkVolume(String place, StorageSpec storage) {

@@ -14,6 +14,7 @@ import dev.slipway.core.planning.internal.setting.SecuritySettings;
 import dev.slipway.core.planning.internal.setting.ZooKeeperTlsSettings;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
+import dev.slipway.core.settings.SettingType;
 import dev.slipway.core.settings.SettingsCatalog;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public final class SettingChecks {
                                         .security()
                                         .flatMap(security -> ZooKeeperTlsSettings.instead(key))),
                     SettingsCatalog.zooKeeper(),
+                    ConfigProviders.NONE,
                     "ZooKeeper " + zookeeper.version()));
     String version = inputs.spec().kafka().version();
     String kafka = "Kafka " + version;
@@ -71,12 +73,14 @@ public final class SettingChecks {
                     kraft.settings(),
                     insteadForKafka,
                     inputs.ofBrokers(),
+                    ConfigProviders.of(kraft.settings(), inputs),
                     kafka));
     checks.check(
         "kafka.settings",
         inputs.spec().kafka().settings(),
         insteadForKafka,
         inputs.ofBrokers(),
+        ConfigProviders.of(inputs.spec().kafka().settings(), inputs),
         kafka);
     for (TopicSpec topic : inputs.spec().kafka().topics()) {
       checks.check(
@@ -84,6 +88,7 @@ public final class SettingChecks {
           topic.settings(),
           key -> Optional.empty(),
           SettingsCatalog.kafkaTopic(version),
+          ConfigProviders.NONE,
           kafka);
     }
   }
@@ -93,6 +98,7 @@ public final class SettingChecks {
       Map<String, String> settings,
       Function<String, Optional<String>> instead,
       SettingsCatalog catalog,
+      ConfigProviders providers,
       String server) {
     new TreeMap<>(settings)
         .forEach(
@@ -123,6 +129,16 @@ public final class SettingChecks {
                     "remove the setting");
               } else if (!catalog.knows(key)) {
                 warnOfUnknown(there, value, key, instead, catalog, server);
+              } else if (providers.leavesPlaceholder(value) && hasType(key, value, catalog)) {
+                problems.error(
+                    ProblemCode.SETTING_VALUE,
+                    there,
+                    value,
+                    "a value without an unfilled placeholder",
+                    "fill in the placeholder, such as with envsubst"
+                        + (providers.equals(ConfigProviders.NONE)
+                            ? ""
+                            : "; Kafka resolves only ${provider:key} of a provider in config.providers"));
               } else {
                 catalog
                     .rejectionOf(key, value)
@@ -137,6 +153,19 @@ public final class SettingChecks {
                                 "set a valid value" + unit(key)));
               }
             });
+  }
+
+  /** Checks whether the server would refuse a value, if its placeholders stay as they are. */
+  private static boolean hasType(String key, String value, SettingsCatalog catalog) {
+    return catalog.rejectionOf(key, value.replace("${", "{")).isPresent()
+        || catalog
+            .find(key)
+            .filter(
+                setting ->
+                    setting.type() == SettingType.CLASS
+                        || key.endsWith(".class")
+                        || key.endsWith(".class.name"))
+            .isPresent();
   }
 
   /** Returns the severity of an invalid value. Another Kafka than the catalog's may accept it. */
@@ -193,6 +222,24 @@ public final class SettingChecks {
       return;
     }
     boolean ofTopic = place.startsWith("kafka.topics");
+    if (place.startsWith("kafka.settings")
+        && SettingsCatalog.kafkaTopic(inputs.spec().kafka().version()).knows(key)) {
+      problems.warning(
+          ProblemCode.SETTING_UNKNOWN,
+          place,
+          value,
+          PrintableText.of(server) + " has this setting for topics, but not for servers.",
+          "move it into the settings of a topic"
+              + nearest
+                  .map(
+                      name ->
+                          ", or use "
+                              + name
+                              + (unit(name).equals(unit(key)) ? "" : unit(name))
+                              + " for all topics")
+                  .orElse(""));
+      return;
+    }
     problems.warning(
         ProblemCode.SETTING_UNKNOWN,
         place,

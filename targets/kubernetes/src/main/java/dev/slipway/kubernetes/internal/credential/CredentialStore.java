@@ -205,9 +205,13 @@ public final class CredentialStore {
     return files;
   }
 
-  /** Removes line breaks, with which a password from a file or a shell often ends. */
+  /** Removes the line breaks with which a password from a file or a shell often ends. */
   static String password(String text) {
-    return text.replace("\r", "").replace("\n", "");
+    int end = text.length();
+    while (end > 0 && (text.charAt(end - 1) == '\n' || text.charAt(end - 1) == '\r')) {
+      end--;
+    }
+    return text.substring(0, end);
   }
 
   /** Returns the Secrets that differ from these credentials, with the names of the keys. */

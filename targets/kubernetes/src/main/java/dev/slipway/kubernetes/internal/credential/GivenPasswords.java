@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -51,13 +52,17 @@ record GivenPasswords(
       String key = user.passwordKey().orElse("password");
       Map<String, String> secret = secrets.computeIfAbsent(name, this::texts);
       String password = CredentialStore.password(secret.getOrDefault(key, ""));
-      if (!password.isBlank()) {
+      Optional<String> defect = defectOf(password);
+      if (!password.isBlank() && defect.isEmpty()) {
         result.files().put(user.name() + Credentials.PASSWORD, password);
         continue;
       }
       String reason =
-          "Secret %s/%s: %s. It must have a password in the key '%s'."
-              .formatted(namespace, name, SecretKeys.describe(secret), key);
+          defect.isPresent()
+              ? "Secret %s/%s: The password in the key '%s' has %s. It must be one line in UTF-8."
+                  .formatted(namespace, name, key, defect.get())
+              : "Secret %s/%s: %s. It must have a password in the key '%s'."
+                  .formatted(namespace, name, SecretKeys.describe(secret), key);
       if (isRequired.test(user)) {
         throw new ApplyException(
             FailureCode.CREDENTIALS_UNAVAILABLE,
@@ -67,6 +72,19 @@ record GivenPasswords(
       result.missing().put(user.name(), reason);
     }
     return result;
+  }
+
+  /** Returns why a password can't be used as it is written. */
+  static Optional<String> defectOf(String password) {
+    if (password.contains("\uFFFD") || password.contains("\0")) {
+      return Optional.of("a character in another encoding");
+    }
+    if (password.contains("\uFEFF")) {
+      return Optional.of("a byte order mark");
+    }
+    return password.contains("\n") || password.contains("\r")
+        ? Optional.of("a line break")
+        : Optional.empty();
   }
 
   private Map<String, Map<String, String>> listIfMany() {

@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.reading;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.text.UserText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ record RenderingChecks(List<Kustomization> overlays, List<Path> plainFiles) {
       throw new IllegalArgumentException(
           file
               + ", line "
-              + FileText.lineAt(text, template.end())
+              + UserText.lineAt(text, template.end())
               + ": The file is a template of a Helm chart, and not plain YAML.\n  fix: read "
               + source(file)
               + otherSources(List.of(source(file))));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.internal.yaml.ValueTooLongException;
 import dev.slipway.core.internal.yaml.YamlEvents;
 import dev.slipway.core.model.PrintableText;
@@ -64,7 +65,7 @@ public final class YamlDocuments {
   /** Returns the first document of a file that is no resource, such as a kustomization. */
   static JsonNode document(Path file) throws IOException {
     YamlDocuments documents =
-        new YamlDocuments(file.toString(), FileText.read(file), new YamlNodes());
+        new YamlDocuments(file.toString(), UserText.read(file), new YamlNodes());
     return documents.read(
         () -> {
           while (documents.events.hasNext()) {
@@ -83,9 +84,9 @@ public final class YamlDocuments {
    * @throws IllegalArgumentException with the line, if the text isn't YAML
    */
   public static List<Field> parse(String yaml) {
-    if (yaml.length() > FileText.MAX_BYTES) {
+    if (yaml.length() > UserText.MAX_BYTES) {
       throw new IllegalArgumentException(
-          "YAML: " + yaml.length() + " characters (expected: at most " + FileText.MAX_BYTES + ")");
+          "YAML: " + yaml.length() + " characters (expected: at most " + UserText.MAX_BYTES + ")");
     }
     // Each of several concatenated files may begin with a byte order mark.
     return parse("", yaml.replaceAll("(?m)^\uFEFF", ""), Optional.empty(), new YamlNodes());

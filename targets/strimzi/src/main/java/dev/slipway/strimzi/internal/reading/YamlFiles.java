@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.reading;
 
+import dev.slipway.core.internal.text.UserText;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.kubernetes.internal.template.Field;
 import java.io.IOException;
@@ -100,7 +101,7 @@ public final class YamlFiles {
     YamlNodes nodes = new YamlNodes();
     for (SourceFile file :
         files.values().stream().sorted(Comparator.comparing(SourceFile::path)).toList()) {
-      CharSequence text = FileText.read(file.path());
+      CharSequence text = UserText.read(file.path());
       checks.requireNoTemplate(file.path(), text);
       resources.addAll(YamlDocuments.parse(file.path().toString(), text, file.namespace(), nodes));
     }
@@ -195,7 +196,7 @@ public final class YamlFiles {
   private static boolean hasOnlyReferences(Path file) throws IOException {
     try {
       return YAML.matcher(name(file)).matches()
-          && YamlDocuments.parse("", FileText.read(file), Optional.empty(), new YamlNodes())
+          && YamlDocuments.parse("", UserText.read(file), Optional.empty(), new YamlNodes())
               .isEmpty();
     } catch (IllegalArgumentException noYaml) {
       return false;
