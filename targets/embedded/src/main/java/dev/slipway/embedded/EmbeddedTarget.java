@@ -61,6 +61,26 @@ import org.slf4j.LoggerFactory;
  * reached from this machine only. Specifications that configure images, memory and processors,
  * placement, volumes, namespaces, identities or meshes are refused, unless these features are
  * {@linkplain #ignoring ignored}.
+ *
+ * <p>After a crash of the machine, the next start deletes the temporary files.
+ *
+ * <p>On Windows, child JVMs adapt four classes of Kafka when they load them, and the jars stay
+ * unchanged. Topic deletion, retention, compaction and reassignment then work as on Linux. The
+ * setting {@code slipway.windows-adaptation=false} turns this off. A broker then stops when it
+ * deletes a topic, such as the topic of a JUnit test. These differences remain:
+ *
+ * <ul>
+ *   <li>Nodes can't be paused, and KRaft needs Kafka 3.6 or later.
+ *   <li>A topic's name is part of the names of its folders. So two topics must differ in more than
+ *       case, also on macOS. A name that begins with a device and a dot, such as {@code aux.events}
+ *       or {@code con.orders}, can stop the broker.
+ *   <li>Folders can have only letters of the system's code page, in which a JVM reads its
+ *       arguments.
+ *   <li>Each partition takes 20 MiB on each of its brokers, since Windows allocates index files in
+ *       full. For many partitions, lower {@code log.index.size.max.bytes}.
+ *   <li>While a JVM can host further clusters, its file {@code <process>-host.log} has only the
+ *       path of its log.
+ * </ul>
  */
 public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   /** The time that a reused cluster waits for the next run if no other is set. */
@@ -158,6 +178,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * and reused clusters can't have this listener.
    *
    * <p>Network faults don't affect this listener.
+   *
+   * <p>A cluster with {@code sasl(...)} can't have this listener either.
    *
    * @param host the name of this machine in containers, such as {@code
    *     host.testcontainers.internal}
@@ -320,6 +342,9 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * collecting a full heap. If a node runs out of direct memory, or loses a thread to an error,
    * only that node is stopped.
    *
+   * <p>After a JVM has run out of memory, {@code verify()} and a node's {@code lastLogLines()}
+   * report the reason. The node's {@code start()} launches a new JVM.
+   *
    * @throws IllegalArgumentException if it is less than 1 MiB, with which no broker can respond
    */
   @CheckReturnValue
@@ -355,6 +380,10 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * also ends if a node has failed in it, or if more than a quarter of its heap stays in use. A
    * cluster always has a JVM of its own with {@link #oneProcessPerNode()}, {@link #dataIn}, {@link
    * #reused()} or {@link #plugins}, and if it is secured and has ZooKeeper.
+   *
+   * <p>The clusters of the JUnit and Spring fixtures also share a child JVM while they run. It
+   * hosts up to 48 nodes, with a heap of at most 2 GiB. Such a cluster has its own JVM if it has
+   * TLS, SASL, a specified heap or a fixed target, or with {@code slipway.warm-start=false}.
    */
   @CheckReturnValue
   public EmbeddedTarget withoutWarmStart() {

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 /**
  * A program that calls {@link EmbeddedTarget#prepareArchive()}, for building images of machines
  * that run tests.
+ *
+ * <p>Run it with the JDK of the tests, once for each version of Kafka.
  */
 public final class PrepareArchive {
   private PrepareArchive() {}

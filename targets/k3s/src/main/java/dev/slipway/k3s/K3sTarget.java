@@ -77,6 +77,9 @@ public final class K3sTarget implements Target<KubernetesDeployment>, AutoClosea
    * Starts a new container of {@value #DEFAULT_IMAGE}, ready for clusters. Its NodePorts from 30000
    * to 30014 are reachable from this machine and from every machine that can reach the Docker host.
    *
+   * <p>The container has three minutes to start. If it doesn't start, the exception has the last
+   * lines of the k3s log and the command that prints the rest.
+   *
    * @throws NotReadyException if there is no Docker engine, or it can't run the container
    */
   public static K3sTarget create() {

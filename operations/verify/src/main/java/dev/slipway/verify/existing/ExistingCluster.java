@@ -35,6 +35,8 @@ public final class ExistingCluster {
   /**
    * Refers to the cluster that a Kafka client reaches with these settings.
    *
+   * <p>Every SASL mechanism of {@code kafka-clients} works.
+   *
    * @param clientSettings {@code bootstrap.servers}, and the settings for TLS and SASL
    * @throws IllegalArgumentException if {@code bootstrap.servers} is missing
    */
@@ -84,6 +86,9 @@ public final class ExistingCluster {
    * {@code DESCRIBE} and {@code DESCRIBE_CONFIGS} for the cluster and its topics. What it may not
    * read is among the {@linkplain ClusterDescription#omissions() omissions}.
    *
+   * <p>A topic without {@code DESCRIBE} is invisible, and is among the omissions only if an ACL
+   * names it.
+   *
    * @throws NotReadyException if the cluster doesn't respond, or refuses the credentials
    */
   @CheckReturnValue
@@ -123,6 +128,16 @@ public final class ExistingCluster {
    * Checks that each broker responds at the address that it advertises to this client. The report
    * names the brokers whose address can't be reached from here, or leads to another broker. An
    * address that doesn't respond takes half of the time limit.
+   *
+   * <p>The report has these results:
+   *
+   * <ul>
+   *   <li>{@code no response from <address>}: the address can't be resolved or reached from here,
+   *       or the broker is down.
+   *   <li>{@code broker 307 at <address>}: addresses are swapped or shared, or a proxy balances the
+   *       connections. This check needs {@code DESCRIBE_CONFIGS} for the cluster.
+   *   <li>{@code a broker of another cluster at <address>}: the address belongs to another cluster.
+   * </ul>
    */
   @CheckReturnValue
   public VerificationReport verify() {
@@ -132,6 +147,8 @@ public final class ExistingCluster {
   /**
    * Copies the last records of topics into a twin, with their partitions, timestamps and headers.
    * Only committed records are read, and no consumer group is used.
+   *
+   * <p>Since timestamps are kept, a topic that limits their age refuses old records.
    *
    * @param maxRecords the largest number of records of each topic
    * @return the number of copied records
