@@ -29,6 +29,11 @@ public abstract class ListenerSecuritySpec {
    * The reason why the listener doesn't use TLS. If unspecified, it uses TLS. Only the listener
    * {@code client} in a mesh leaves the encryption to the mesh, unless its authentication or
    * certificate is specified.
+   *
+   * <p>To choose the authentication and still leave the encryption to the mesh, set both
+   * attributes. In a mesh, if the specification has users and none has a ServiceAccount, the
+   * listener {@code client} accepts only passwords. {@code allow(...)} then lets pods through the
+   * mesh, but grants nothing in Kafka.
    */
   @Format(TextFormat.FREE_TEXT) public abstract Optional<String> plaintext();
 

@@ -5,6 +5,15 @@ import java.util.Optional;
 /**
  * The state of a cluster that migrates from ZooKeeper to KRaft.
  *
+ * <p>Once the migration has begun, only the brokers' {@code resources} and {@code pod} can change,
+ * and the controllers' options except their number and layout. {@code manifests(...)} and {@code
+ * delete()} are refused. Broker settings for ZooKeeper are left out of the specification with
+ * KRaft. A ZooKeeper that Slipway doesn't manage keeps its znodes.
+ *
+ * <p>A controller that has lost its volume rejoins the quorum in the phase {@link
+ * Phase#KRAFT_BROKERS}. In a rollback, brokers in KRaft mode first restart with ZooKeeper. Then the
+ * controllers are deleted, and the brokers restart with their original settings.
+ *
  * @param controllers the controllers that replace ZooKeeper
  * @param phase the phase that was begun last
  */

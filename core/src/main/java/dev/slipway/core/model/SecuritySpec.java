@@ -19,6 +19,24 @@ import org.immutables.value.Value;
  * <p>If brokers advertise the Kubernetes node that they run on, their certificate has the addresses
  * of all Kubernetes nodes that match their placement. More than about 4,500 IPv4 or 1,500 IPv6
  * addresses are refused, since Java clients would reject the certificate.
+ *
+ * <p>Nodes and Slipway are super users, so no ACL can lock them out. ACLs of {@code User:ANONYMOUS}
+ * are deleted, except those of a user with {@link Authentication#NONE}. ZooKeeper refuses users'
+ * certificates, but responds to status commands such as {@code srvr} in plaintext. Host name
+ * verification stays on.
+ *
+ * <p>An embedded cluster uses its own certificate authority for all listeners, issues new
+ * credentials at each start, and signs tokens itself. Only the user of the operating system can
+ * read its folder {@code tls}; on Windows, access depends on the folder of {@code dataIn(...)}.
+ *
+ * <p>In every cluster, secured or not, a setting is treated as a secret if its name ends with
+ * {@code token}, {@code account.key}, {@code encryption.key}, {@code connection.string}, {@code
+ * user.info} or {@code passphrase}, or contains {@code password}, {@code passwd}, {@code secret},
+ * {@code credential}, {@code jaas}, {@code privatekey}, {@code private.key}, {@code master.key},
+ * {@code keystore.key}, {@code keystore.certificate.chain}, {@code truststore.certificates}, {@code
+ * apikey}, {@code api.key}, {@code api_key} or {@code api-key}, in upper or lower case. These names
+ * cover all settings of Kafka's type PASSWORD. On Kubernetes, such settings are in a Secret that is
+ * named like the StatefulSet.
  */
 @Value.Immutable
 @SpecStyle
@@ -47,6 +65,8 @@ public abstract class SecuritySpec {
   /**
    * The choice to delete the ACLs, passwords and quotas of all users that aren't specified. If
    * unspecified, those that others have created are kept.
+   *
+   * <p>In a deployment after {@code delete()}, the old users count as created by others.
    */
   @Value.Default
   public boolean deleteOtherUsers() {
@@ -75,6 +95,15 @@ public abstract class SecuritySpec {
    * The URL at which the issuer of ServiceAccount tokens publishes its keys, which is its {@code
    * jwks_uri}. Brokers then read new keys by themselves. An embedded cluster uses only a URL of
    * {@code localhost}. If unspecified, brokers have a copy of the keys from the last deployment.
+   *
+   * <p>Brokers read a new key within an hour, or seconds after they first refuse a token that is
+   * signed with it. They must reach the URL at each start, and their JDK must trust its
+   * certificate. With a copy of the keys, {@code verify()} fails after the issuer has got a new
+   * key.
+   *
+   * <p>To find the URL of a public issuer, read {@code issuer} in the output of {@code kubectl get
+   * --raw /.well-known/openid-configuration}. The document at the same path of that issuer has the
+   * {@code jwks_uri}.
    */
   @Format(TextFormat.URL) public abstract Optional<String> signingKeys();
 
@@ -88,6 +117,8 @@ public abstract class SecuritySpec {
    * may still do everything. In stage 2, nodes connect to the temporary listeners. In stage 3, the
    * regular listeners use TLS, and the ACLs apply to all clients. In stage 4, nodes connect to the
    * regular listeners. A fifth rolling restart closes the temporary listeners.
+   *
+   * <p>The temporary listeners have the ports 9088 and 9089.
    */
   @Value.Default
   public int migrationStage() {

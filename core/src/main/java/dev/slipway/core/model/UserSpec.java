@@ -18,6 +18,16 @@ import org.immutables.value.Value;
  * <p>Kafka doesn't return passwords. So a deployment or a diff tests a password by logging in, but
  * only if the password has changed in its Secret, or if Kafka's credential doesn't have Slipway's
  * 4,097 SCRAM iterations.
+ *
+ * <p>If a password was changed with Kafka's tools, a diff reports the change, and a deployment
+ * restores the password from the user's Secret.
+ *
+ * <p>On Kubernetes, the file {@code client.properties} in the user's Secret is for the listener
+ * {@code client}, or else for the first listener that accepts the user. If an exposure has no
+ * bootstrap address, its file lists the first three brokers. If a broker's address changes because
+ * its pod moves, the next deployment or maintenance updates the files. If {@code ca.crt} is larger
+ * than 32 KiB, the files refer to {@code /etc/kafka/ca.crt} instead of containing it. The Strimzi
+ * operator writes Secrets of its own, without these files.
  */
 @Value.Immutable
 @SpecStyle
@@ -59,7 +69,12 @@ public abstract class UserSpec {
    */
   @Format(TextFormat.APPLICATION_ID) public abstract List<String> streamsApplications();
 
-  /** Further ACLs of the user. If unspecified, none. */
+  /**
+   * Further ACLs of the user. If unspecified, none.
+   *
+   * <p>To change a topic, Spring's {@code KafkaAdmin} needs {@code ALTER} and {@code ALTER_CONFIGS}
+   * besides {@code DESCRIBE_CONFIGS}.
+   */
   public abstract List<AclSpec> acls();
 
   /** The permission to do everything. If unspecified, the user has only the others. */

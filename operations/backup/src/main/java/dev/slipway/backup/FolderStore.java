@@ -22,6 +22,11 @@ import java.util.stream.Stream;
  * A store for a backup in a directory, which is created with the first file. A file gets its final
  * name when it is complete and written to the disk.
  *
+ * <p>The files of a backup are uncompressed. {@code moment.json} is the snapshot of topics,
+ * offsets, ACLs and settings. Each file {@code records-*.bin} has records of many partitions, and
+ * its index is in a file {@code records-*.json}. A new record file begins after 64 MiB. {@code
+ * backup.json} lists the files, and is written last.
+ *
  * @param folder the path of the directory
  */
 public record FolderStore(Path folder) implements BackupStore {

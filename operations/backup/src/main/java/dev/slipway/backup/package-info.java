@@ -18,6 +18,11 @@
  * <p>A cluster that has an authorizer but no {@code super.users} gets the backup's ACLs only if one
  * of them allows {@code CLUSTER_ACTION} or {@code ALL} on the cluster. A secured cluster gets no
  * ACLs or quotas of users from a backup that doesn't record the specified users.
+ *
+ * <p>In a secured cluster, a user that was specified at the time of the backup gets nothing from
+ * the backup. So a restore doesn't bring back permissions that were removed from the specification.
+ * {@code User:*} gets only the ACLs that deny access. A restore checks the backup's files before it
+ * writes anything.
  */
 @NullMarked
 package dev.slipway.backup;

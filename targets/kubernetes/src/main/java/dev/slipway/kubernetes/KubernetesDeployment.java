@@ -61,6 +61,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While it is open, each method first reads the stored specification, so it follows the changes
  * of all callers. Once it is closed, or the cluster is deleted, it keeps the last plan.
+ *
+ * <p>A starting broker becomes ready only when its replicas are in sync, so a drain of Kubernetes
+ * nodes waits for it. The check ignores partitions without a leader, and replicas that a
+ * reassignment adds. A broker that gets no metadata for two minutes becomes ready, and logs a
+ * warning. If the check is ended by hand, a deployment still restarts no broker that a partition
+ * needs.
+ *
+ * <p>A KRaft controller is ready while its metadata log grows. A controller that has lost its
+ * volume becomes ready only when it votes again, except during a migration from ZooKeeper.
+ * Controllers that vote without data don't wait.
+ *
+ * <p>Nodes listen only at the ports of their plan. The JMX port that the scripts of the public
+ * images open is turned off. With {@code jmx(...)}, the JVM has one further port, which accepts
+ * only connections from its own pod.
  */
 public final class KubernetesDeployment implements Deployment {
 
@@ -398,6 +412,15 @@ public final class KubernetesDeployment implements Deployment {
    * <p>Each forwarded connection is a TLS connection to the API server, and the JDK caches up to
    * 20,480 TLS sessions for a day. A program that verifies all day can limit that memory with
    * {@code -Djavax.net.ssl.sessionCacheSize=100}.
+   *
+   * <p>The probe {@code broker settings} fails if brokers use different values for a specified
+   * setting or a default of topics, unless a value was set for a single broker. A note lists the
+   * values and versions that differ from the specification. The report names partitions that are in
+   * too few racks, or that have too few replicas to stay writable during a restart.
+   *
+   * <p>In a secured cluster, the report names certificates that are due. The verification logs in
+   * with as many passwords as it can in half of its time limit, and reports how many remain
+   * unchecked.
    */
   @Override
   @CheckReturnValue
@@ -470,6 +493,13 @@ public final class KubernetesDeployment implements Deployment {
    * which its volume lacks no committed record. One call recovers at most 1,000 partitions of an
    * outdated volume.
    *
+   * <p>The election follows KIP-966. The call warns of transactions that are open in the recovered
+   * partitions, since consumers with {@code read_committed} stop at them.
+   *
+   * <p>A broker compares its volume with the running replicas before it starts. After a crash, or
+   * from a copy of a running broker, it waits up to 30 seconds for the other brokers. So a crash of
+   * all brokers lasts 30 seconds longer.
+   *
    * @return the names of the partitions, such as {@code orders-0}; empty if none needs an election
    * @throws ApplyException if another deployment is changing the cluster
    * @throws NotReadyException if a broker with another replica of such a partition doesn't respond,
@@ -517,6 +547,20 @@ public final class KubernetesDeployment implements Deployment {
    * for the cluster and contain no kept volumes, and no claims, workloads or clusters of others. A
    * second call, or one after an interruption, continues with the remaining objects.
    *
+   * <p>A namespace also stays if it contains a VolumeSnapshot, or if the Kubernetes cluster has
+   * VolumeSnapshots and the account may not list them. Workloads are pods, StatefulSets and
+   * Deployments, and also DaemonSets, Jobs and CronJobs if the account may list them. The preview
+   * and the progress name the objects that keep a namespace.
+   *
+   * <p>Objects are removed by the label {@code slipway.dev/cluster}. Services of {@code kubectl
+   * expose}, copies of objects that Slipway has applied, and cloned claims are kept. If you have
+   * restored the cluster's objects from YAML, deploy once before you delete the cluster. Two
+   * clusters with the same name can't share the namespace of ZooKeeper.
+   *
+   * <p>Brokers need a quorum for a controlled shutdown. If the quorum is down, they get a grace
+   * period of one second. If the brokers are the controllers too, they get 15 seconds, and a broker
+   * that needs longer recovers its logs at its next start.
+   *
    * @throws ApplyException if another deployment is changing the cluster, or a permission is
    *     missing
    * @throws NotReadyException if pods still exist after the time {@linkplain
@@ -530,6 +574,8 @@ public final class KubernetesDeployment implements Deployment {
   /**
    * {@inheritDoc} Returns when the pods are gone. Namespaces are deleted too, if they were created
    * for the cluster and contain no claims, workloads or clusters of others.
+   *
+   * <p>{@link #delete()} describes which other objects stay.
    *
    * @throws ApplyException if another deployment is changing the cluster, or a permission is
    *     missing

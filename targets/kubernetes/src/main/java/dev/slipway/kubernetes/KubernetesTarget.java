@@ -57,6 +57,12 @@ import org.jspecify.annotations.Nullable;
  * needed. Otherwise the account needs {@code get}, {@code create}, {@code patch} and {@code delete}
  * of namespaces, and {@code list} of nodes for exposures that advertise node addresses. {@code
  * docs/kubernetes-role.yaml} is the whole Role.
+ *
+ * <p>Only the caller that holds the Lease {@code <cluster>-slipway} changes a cluster. {@link
+ * #maintain} and {@link #update} wait for any holder, and deployments wait for them. Waiting
+ * callers get the Lease in the order of their arrival. The Lease of a killed caller expires after
+ * 15 seconds. A caller that was paused for so long, while another one took the Lease, stops before
+ * its next write.
  */
 public final class KubernetesTarget
     implements Target<KubernetesDeployment>, ManagedTarget<KubernetesDeployment>, UpdatableTarget {
@@ -80,6 +86,8 @@ public final class KubernetesTarget
    * Sets how long a deployment may go without progress. The limit begins anew when a node has
    * restarted or a partition has moved, and while a broker recovers its logs or catches up. It also
    * limits the wait for each response of Kafka. If unspecified, five minutes.
+   *
+   * <p>The default limit is longer while this machine is busy.
    *
    * @throws IllegalArgumentException if the limit is not positive
    */
@@ -192,6 +200,9 @@ public final class KubernetesTarget
    * downgrade is impossible. A migration from ZooKeeper to KRaft likewise stops while it can be
    * rolled back. If unspecified, a deployment finalizes the upgrade itself, once every node runs
    * the newer version.
+   *
+   * <p>With KRaft, the finalization enables the new version's features, except {@code
+   * kraft.version} (KAFKA-18979). With ZooKeeper, it restarts the brokers with the new protocol.
    *
    * @see <a href="https://kafka.apache.org/39/documentation.html#upgrade">Kafka: upgrading</a>
    */
@@ -338,6 +349,45 @@ public final class KubernetesTarget
    * stays required if a patch changes it, and in manifests that were rendered before the volumes
    * existed.
    *
+   * <p>If the storage provider refuses a larger size, deploy a size between the present size and
+   * the refused size, which needs Kubernetes 1.34. A pod that has crashed with a full disk is
+   * replaced as soon as its volume is larger. Claims that were never bound are replaced when the
+   * StorageClass is corrected.
+   *
+   * <p>If the next pod can't restart yet, a pod that can restarts first, such as a lagging broker.
+   * Pods that aren't ready get up to 30 seconds and then restart together, unless their data may be
+   * needed or Kafka still uses the broker. Pods that a failed change has broken are replaced first,
+   * even without a quorum or while another node is down.
+   *
+   * <p>If this machine reaches a broker's external address, the broker restarts only while the
+   * addresses of the other brokers respond. An outdated broker whose address doesn't respond
+   * restarts first. After the restart, the deployment waits until the broker's own address responds
+   * again.
+   *
+   * <p>Brokers restart for a dynamic setting if they reject its value, if the value refers to an
+   * environment variable, or if a setting that they started with is removed. A single broker
+   * without a volume takes every dynamic setting without a restart. Thread pools are resized in
+   * steps that Kafka accepts. The comparison of running settings with the configuration files omits
+   * secrets and the settings of plug-ins, which brokers don't report.
+   *
+   * <p>A slow node delays changes of topics, dynamic settings and users by a minute at most, or by
+   * a quarter of the time limit if that is shorter. They don't wait for the partitions of a removed
+   * broker to move. If the cleanup policy changes, every shorter retention of that deployment waits
+   * until all brokers run. If a user is added, all changes of users wait until partitions have
+   * moved and new load balancers have addresses. If listeners change, changes of users take effect
+   * after the restarts.
+   *
+   * <p>Replicas are added before {@code min.insync.replicas} rises or brokers restart. A specified
+   * topic gets its specified replicas. A topic with several replicas, but not more than the
+   * brokers' minimum, gets one more than the minimum. An internal topic follows the brokers'
+   * setting, such as {@code offsets.topic.replication.factor}. A topic that was created while there
+   * was one broker gets {@code default.replication.factor}. A topic that has its own minimum, or
+   * was created with one replica among several brokers, is unchanged.
+   *
+   * <p>ZooKeeper servers are added or removed one in each stage, in which the other servers
+   * restart. Brokers restart in the last stage. If partitions have no leader although all brokers
+   * are ready, a warning names them.
+   *
    * @throws InvalidPlanException if the specification can't be planned, or names ports of this
    *     machine that are in use; nothing was changed
    * @throws ApplyException if a permission is missing, an object does not belong to this cluster,
@@ -356,6 +406,9 @@ public final class KubernetesTarget
    *
    * <p>The approval is checked while the Lease is held. The call also fails, and changes nothing,
    * if it can't read Kafka although the diff could.
+   *
+   * <p>If somebody changes a topic or an ACL during the deployment, it stops before any deletion or
+   * risk that the diff lacks.
    *
    * @param approval the {@link Summary#approval()} of these changes
    * @throws ApplyException with the code {@code NOT_APPROVED} if the cluster or the specification
@@ -459,6 +512,13 @@ public final class KubernetesTarget
    * nodes, and follows changed addresses. Nothing else changes, and no pod restarts. A deployment
    * that is going on is awaited, for at most the time of {@link #readyWithin}.
    *
+   * <p>Changed addresses are followed only in a cluster with ZooKeeper that isn't secured.
+   *
+   * <p>A starting broker looks for its rack in three places, and waits if it finds none. The first
+   * is its pod's labels, to which Kubernetes 1.35 and later copy zone and region. The second is a
+   * file that this method and {@link #deploy} write, for which they need {@code list} of {@code
+   * nodes}. The third is its volume, which has the rack of its last start.
+   *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers
    * @return the changes that were made. One with the action {@code REFUSE} names its remedy.
@@ -514,6 +574,10 @@ public final class KubernetesTarget
    * <p>The steps include topics outside the specification that get further replicas. The plan's
    * warnings are shown even if nothing changes. They affect neither {@link Changes#isEmpty()} nor
    * the approval.
+   *
+   * <p>Values that an admission policy sets are no difference, if the account may send a dry run.
+   * The reason of a restart lists the fields and settings that differ for these pods. Missing
+   * permissions to write aren't reported.
    *
    * @throws InvalidPlanException if the specification can't be planned
    * @throws ApplyException if {@link #deploy} would refuse the change before it begins

@@ -65,6 +65,11 @@ public record Changes(List<Step> steps, Summary summary, List<Problem> warnings)
   /**
    * Returns the text for a review: risks, changed options, restarts, objects, warnings and totals.
    * Long lists are shortened; {@link #explain()} has all their entries.
+   *
+   * <p>The signs are {@code +} for added, {@code ~} for changed and {@code -} for removed. {@code
+   * (none)} stands for no value, and {@code (hidden)} for a secret. Names and values that could be
+   * misread, such as those with a line break or an arrow, are in quotes. {@link Summary#values()}
+   * has every changed value.
    */
   @Override
   public String toString() {
