@@ -3,7 +3,28 @@ package dev.slipway.exposure;
 import dev.slipway.core.model.HostSource;
 import java.util.List;
 
-/** The factory methods for all exposures of brokers, made for static import. */
+/**
+ * The factory methods for all exposures of brokers, made for static import.
+ *
+ * <p>{@code KubernetesTarget.checkExposures} reports which exposures would work. The check connects
+ * to Kubernetes nodes and to an existing load balancer. An exposure that it hasn't reached is at
+ * best uncertain.
+ *
+ * <p>A deployment can replace the exposure of a running cluster. If the new specification has
+ * KRaft, {@code secured()}, {@link #hostPort()} or {@link #sharedNodePort()}, brokers restart one
+ * at a time, once any new load balancers have addresses. If the machine that deploys reaches a
+ * broker's old address, the new address must lead to the broker too, or the deployment stops. A new
+ * port or certificate can only be checked after the first broker has restarted.
+ *
+ * <p>In other clusters with ZooKeeper, the new listener opens beside the old listener. If the
+ * machine that deploys reaches the old addresses, the new addresses must work too, or the old
+ * exposure stays. Otherwise the deployment waits up to two minutes for new load balancers, and then
+ * only warns, since they may be private. Brokers restart only if their pods change, for example by
+ * the annotations of a mesh.
+ *
+ * <p>On the embedded target, every exposure gives each broker a port of {@code 127.0.0.1}: the
+ * specified port, or a free port. Other hosts are refused.
+ */
 public final class Exposures {
   private Exposures() {}
 

@@ -18,10 +18,10 @@ import java.util.OptionalInt;
  * for them.
  *
  * <p>The proxy or load balancer must forward to the listener's port of the broker's pod. The
- * headless Service gives the pod a name such as {@code orders-kafka-0.orders-kafka.orders.svc}. If
- * all brokers have the same host, use {@linkplain #from one port for each broker}. The brokers are
- * reachable wherever these addresses are; {@code verify()} tests this from the caller's machine.
- * This exposure has no cost.
+ * headless Service gives the pod a name such as {@code orders-broker-0.orders-broker.orders.svc}.
+ * If all brokers have the same host, use {@linkplain #from one port for each broker}. The brokers
+ * are reachable wherever these addresses are; {@code verify()} tests this from the caller's
+ * machine. This exposure has no cost.
  *
  * <p>Objects are immutable: each option returns a copy.
  */

@@ -35,9 +35,19 @@ import java.util.function.Consumer;
  * reports the difference until then. Two brokers with the same address and port are rejected before
  * the address is advertised.
  *
+ * <p>When brokers are added, the deployment waits for their addresses, up to one minute or a
+ * quarter of its time limit. Then it starts the brokers without addresses, since some load
+ * balancers wait for a running pod. In that case, the new partitions of the deployment get replicas
+ * only on the other brokers; call {@code rebalance()} afterwards.
+ *
  * <p>With {@link #hostTemplate} or {@link #hosts}, brokers advertise DNS names from their start
  * instead, and certificates need no addresses. Slipway creates no DNS records, but {@link
  * #brokerAnnotation} can request them from external-dns.
+ *
+ * <p>A deployment waits for the load balancers, and warns of names that don't resolve yet. {@code
+ * verify()} fails until all names resolve. From version 0.22 on, external-dns reads the annotation
+ * {@code external-dns.kubernetes.io/hostname}. Earlier versions read only {@code
+ * external-dns.alpha.kubernetes.io/hostname}, so set both while you upgrade external-dns.
  *
  * <p>If no port is specified, broker 0 has the listener's port and the other brokers the next ones.
  * The ports must differ if load balancers use the addresses of the Kubernetes nodes, as in k3s, or

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * Slipway creates neither the proxy nor DNS records. A deployment waits until the routes are
  * accepted. The listener needs TLS, and its certificate gets all host names.
  *
+ * <p>A deployment changes running brokers only after the routes are accepted, and reports why a
+ * route isn't. {@code verify()} checks that each name leads to its broker.
+ *
  * <p>Objects are immutable: each option returns a copy.
  *
  * @see <a href="https://gateway-api.sigs.k8s.io/guides/tls/">Gateway API: TLS configuration</a>

@@ -11,6 +11,11 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
  *
  * <p>To add an exposure, implement this interface, and register a {@link SpecKind} for it so that
  * it can be stored as JSON. For Kubernetes, that provider also returns an {@code ExposureRenderer}.
+ *
+ * <p>In a running cluster, brokers advertise new addresses only after the routes of the renderer
+ * are accepted. If the API server doesn't serve the kind of a rendered object, {@code diff} and
+ * {@code deploy} fail with {@code NOT_FOUND} before anything is created. The error lists the
+ * missing kinds.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonIgnoreProperties(value = "kind", allowGetters = true)

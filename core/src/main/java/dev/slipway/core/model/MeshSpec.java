@@ -11,6 +11,9 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
  *
  * <p>To add a mesh, implement this interface, and register a {@link SpecKind} for it so that it can
  * be stored as JSON.
+ *
+ * <p>If the API server doesn't serve the kind of a rendered object, {@code diff} and {@code deploy}
+ * fail with {@code MESH_UNUSABLE} before anything is created. The error lists the missing kinds.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonIgnoreProperties(value = "kind", allowGetters = true)

@@ -29,9 +29,14 @@ import java.util.regex.Pattern;
  * other. Pod annotations keep an installation's {@code excludeInboundPorts} from applying to the
  * cluster. Running pods without these annotations are reported (MESH-013), but not restarted.
  *
+ * <p>A node starts after its sidecar. From Istio 1.12 on, the sidecar stops after the node, so that
+ * a broker can hand over its partitions. From Kubernetes 1.32 on, pods request native sidecars.
+ * Istio before 1.24 ignores that request, so set such a {@linkplain #version(String) version}
+ * (MESH-021).
+ *
  * <p>A ZooKeeper election can take up to twice {@code initLimit} longer than without a mesh: a
  * sidecar accepts a follower's connection before the new leader listens, and the follower doesn't
- * retry.
+ * retry. Brokers and producers wait meanwhile.
  *
  * <p>Objects are immutable: each option returns a copy.
  *

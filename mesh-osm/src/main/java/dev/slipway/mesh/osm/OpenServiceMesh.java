@@ -26,6 +26,13 @@ import java.util.StringJoiner;
  * <p>Clients outside the mesh can't connect to a port that a sidecar protects. So ports for
  * external clients are excluded from the mesh, and have neither mutual TLS nor policies.
  *
+ * <p>A node can start before its sidecar, and retries its connections until the sidecar runs. The
+ * sidecar exits as soon as its pod is deleted, so Slipway stops a broker before it deletes the pod.
+ * If the caller is killed in between, Kubernetes replaces the pod 15 seconds after its grace
+ * period. Stopping the broker needs {@code patch} of pods. If an admission policy refuses the
+ * patch, Slipway warns and deletes the pod at once. After an eviction, the sidecar ends first, and
+ * the broker still closes its logs within its grace period.
+ *
  * <p>Objects are immutable: each option returns a copy.
  *
  * <p>The rules are based on the source code of v1.2.4, the last release (the project is archived).
@@ -155,6 +162,9 @@ public final class OpenServiceMesh implements MeshSpec {
   /**
    * Sets the expected mode of the mesh for incoming traffic. If unspecified, {@link
    * LocalProxyMode#POD_IP}.
+   *
+   * <p>With {@link LocalProxyMode#LOCALHOST}, ZooKeeper servers listen at all addresses ({@code
+   * quorumListenOnAllIPs=true}).
    */
   public OpenServiceMesh localProxyMode(LocalProxyMode mode) {
     return new OpenServiceMesh(
@@ -164,6 +174,10 @@ public final class OpenServiceMesh implements MeshSpec {
   /**
    * Allows Slipway to change the MeshConfig if necessary. If unspecified, it is only checked. This
    * needs the permission to patch the MeshConfig, and affects all applications in the mesh.
+   *
+   * <p>Slipway changes the MeshConfig once all other checks have passed, and never changes its list
+   * of excluded ports. Restart all pods after a change of {@code localProxyMode} or of excluded
+   * ports, because the mesh reads both when it injects a sidecar.
    */
   public OpenServiceMesh managingMeshConfig() {
     return new OpenServiceMesh(

@@ -63,6 +63,28 @@ public final class StrimziResources {
    * If they have topics or users, they are listed as omissions. For topics and users without a
    * {@code Kafka} resource, a default cluster is assumed.
    *
+   * <p>A kustomization is read if it lists local files, and changes nothing but their namespace.
+   * Files below its folder that it doesn't include are omissions. Any other kustomization with
+   * Strimzi's resources is refused, and so is a Helm chart. The message has the command that
+   * renders the whole overlay or chart, and names the sources beside it. Several overlays of one
+   * base are refused if they have different files; pass the folder of one overlay.
+   *
+   * <p>The resources of a linked or hidden subfolder are omissions; pass the subfolder as a further
+   * path. A topic or user outside the operator's {@code watchedNamespace} is an omission. So is a
+   * file with topics or users in another form: a {@code .j2} or Terraform file, the values of a
+   * chart, an OpenShift {@code Template}, or another API group. Markdown and other documentation
+   * are ignored.
+   *
+   * <p>The first {@code internal} listener becomes CLIENT, and node pools of one role are merged.
+   * The specification is secured only if the cluster has authentication or authorization.
+   * Annotations of the operator that Slipway ignores, such as {@code strimzi.io/managed: "false"},
+   * are omissions. A resource with such an annotation is still read.
+   *
+   * <p>A file has at most 32 MiB, and a value or comment at most 4,194,304 characters. A resource
+   * has at most 100,000 values in 100 levels. All resources together have at most 600,000 values,
+   * 12,000,000 characters and 60,000 omissions. The status and the unused metadata of topics and
+   * users don't count, so an export of 25,000 topics is read with a heap of 256 MiB.
+   *
    * @throws IllegalArgumentException with file and line, if a file isn't YAML or the resources
    *     describe no single cluster; with the command, if Kustomize or Helm has to render them
    * @throws UncheckedIOException if a file can't be read
