@@ -19,7 +19,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** A headless Chromium that is controlled by the WebDriver protocol. It resolves no host names. */
+/**
+ * A headless Chromium that is controlled by the WebDriver protocol. It resolves no host names.
+ *
+ * <p>It needs {@code chromedriver} on the {@code PATH} (Debian: {@code chromium-driver}). Tests
+ * write their screenshots to {@code target/screenshots} of their module.
+ */
 public final class Browser implements AutoCloseable {
   private static final int START_ATTEMPTS = 20;
 

@@ -9,6 +9,14 @@ import java.util.Map;
 /**
  * The disposable Kubernetes cluster of tests and benchmarks. They delete namespaces, install custom
  * resource definitions and disconnect nodes, so they never use the ordinary kubeconfig.
+ *
+ * <ul>
+ *   <li>Up to three tests run at once, also of different classes. A class whose tests have an order
+ *       counts as one test, and a class with {@code Isolated} runs alone. The longest classes have
+ *       an {@code Order} and start first.
+ *   <li>Classes with the tag {@code hosts-file} resolve only the names in {@code
+ *       tests/it/src/test/resources/hosts}, and run before the other tests on Kubernetes.
+ * </ul>
  */
 public final class TestCluster {
   /** The environment variable with the path of the cluster's kubeconfig. */

@@ -5,7 +5,26 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Waits for conditions by polling. */
+/**
+ * Waits for conditions by polling.
+ *
+ * <p>No test depends on the speed of the machine:
+ *
+ * <ul>
+ *   <li>A test waits for a condition. The limit of minutes only ends a test that hangs.
+ *   <li>To test that a call returns at once, use a limit far above the expected time. To test that
+ *       it gives up, use a condition that never becomes true, or a {@code Clock} of the test, as in
+ *       {@code DeadlineTest}.
+ *   <li>A healthy cluster on this machine gets the default limits, which follow the machine's
+ *       speed.
+ *   <li>A test of a fault that shows only at the time limit gives a short limit, which is exact. It
+ *       repeats the call with a doubling limit ({@link #expected}, {@code TimedOut}).
+ *   <li>Producers in the background have a limited rate ({@code Traffic}, {@code Ledger}), or they
+ *       take the processor time of all other tests.
+ *   <li>A port that must stay free is held, or lies outside the range from which the system assigns
+ *       ports to clients.
+ * </ul>
+ */
 public final class Until {
   /** The limit for operations that hang: longer than anything takes on a slow computer. */
   public static final Duration LIMIT = Duration.ofMinutes(5);

@@ -1,5 +1,15 @@
 /**
  * The simulation of deployments: the real engine and a real API server, with models of Kubernetes'
  * controllers and of Kafka.
+ *
+ * <p>It runs each kind of change forwards, backwards, and killed and taken back. It also runs 10
+ * seeds with other faults, or 200 with {@code repeat}. In each case, every write must be one that
+ * the diff has announced ({@code Announcements}), and must follow a check of the Lease ({@code
+ * ProcessClock}).
+ *
+ * <p>Add a kind of change to {@code Pair}, a state of the cluster to {@code Condition}, a rule to
+ * {@code Invariants}, and a sequence of failures to {@code IncidentsSimulationTest}. If Slipway
+ * sends a new request to Kafka, add it to {@code KafkaWrites}, {@code ModelAdmin} and {@code
+ * ModelContractTest}.
  */
 package dev.slipway.it.simulation;

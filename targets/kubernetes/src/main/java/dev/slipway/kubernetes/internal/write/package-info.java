@@ -1,6 +1,13 @@
 /**
  * The admission of all requests that change Kubernetes or Kafka. Start at {@link
  * dev.slipway.kubernetes.internal.write.WriteAdmission}.
+ *
+ * <p>Code writes to Kubernetes with the {@code KubernetesWriter} of {@code TargetContext.writer()},
+ * to Kafka with the {@code AdmittedAdmin} of {@code KubernetesAccess.admin()}, and to ZooKeeper
+ * with {@code ZnodeWriter}. {@code WriteRules} in {@code tests/it} forbids changing requests
+ * anywhere else. The admission checks each request against {@code WriteScope}, {@code UpdateScope},
+ * {@code Acceptance} and {@code ClusterLease}. {@code update} and {@code deployApproved} accept
+ * what their changes list ({@code ApprovedChanges}).
  */
 @API(
     status = API.Status.INTERNAL,
