@@ -110,9 +110,9 @@ public final class FieldComparison {
     if (wanted.size() != there.value().size()) {
       return there.isOfPolicy() ? Optional.empty() : Optional.of(path);
     }
-    for (int i = 0; i < wanted.size(); i++) {
-      Optional<String> difference =
-          difference(path + "[" + i + "]", wanted.get(i), there.element(i));
+    // If somebody has replaced an element, a deployment keeps the new one and adds the planned one.
+    Existing list = there.admitted().size() == wanted.size() ? there : new Existing(there.value(), wanted, List.of());
+    for (int i = 0; i < wanted.size(); i++) { Optional<String> difference = difference(path + "[" + i + "]", wanted.get(i), list.element(i));
       if (difference.isPresent()) {
         return difference;
       }

@@ -1,4 +1,5 @@
 package dev.slipway.kubernetes.internal.image;
+import java.util.regex.Pattern;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  * and digests. So they replace no value of a user or a plug-in, and restart no node.
  */
 public final class StartDefaults {
+
+  /** The public images, also in the registry of a mirror. */
+  private static final Pattern PUBLIC_IMAGE = Pattern.compile("(.*/)?apache/kafka([:@].*)?|(.*/library/)?zookeeper([:@].*)?");
 
   private static final String GRACE = "SLIPWAY_GRACE_SECONDS";
   private static final String MEMORY = "SLIPWAY_MEMORY_MIB";
@@ -62,7 +66,7 @@ public final class StartDefaults {
                       .ifPresent(
                           node -> {
                             replaceImage(node, nodes.image(), ImageRegistry.of(nodes, plan.spec()));
-                            addVariables(node, nodes.role(), pod);
+                            addVariables(node, nodes.role(), pod, PUBLIC_IMAGE.matcher(nodes.image()).matches());
                           }));
     }
     for (CompanionPlan workload : plan.companions()) {
@@ -90,12 +94,12 @@ public final class StartDefaults {
     }
   }
 
-  private static void addVariables(Container node, NodeRole role, PodSpec pod) {
+  private static void addVariables(Container node, NodeRole role, PodSpec pod, boolean hasPublicImage) {
     if (role == NodeRole.BROKER && pod.getTerminationGracePeriodSeconds() != null) {
       add(node, variable(GRACE, pod.getTerminationGracePeriodSeconds().toString()));
     }
-    // The variables of other sources are unknown, and these would replace them.
-    if (!node.getEnvFrom().isEmpty()) {
+    // The variables of other images and sources are unknown, and these would replace them.
+ if (!hasPublicImage || !node.getEnvFrom().isEmpty()) {
       return;
     }
     if (role != NodeRole.ZOOKEEPER) {

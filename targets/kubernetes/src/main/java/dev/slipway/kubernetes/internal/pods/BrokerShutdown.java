@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -64,7 +63,7 @@ public record BrokerShutdown(KubernetesWriter writer, ClusterPlan plan, Progress
 
   private boolean stop(Pod pod) {
     try {
-      writer.stopContainer(pod, StoppedContainer.patch(pod, Instant.now()));
+      writer.stopContainer(pod, now -> StoppedContainer.patch(pod, now));
       return true;
     } catch (KubernetesClientException e) {
       if (TransientErrors.isTransient(e)) {

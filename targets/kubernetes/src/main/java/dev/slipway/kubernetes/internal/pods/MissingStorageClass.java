@@ -1,4 +1,6 @@
 package dev.slipway.kubernetes.internal.pods;
+import java.util.Objects;
+import java.util.Comparator;
 
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.api.model.Event;
@@ -32,6 +34,8 @@ public final class MissingStorageClass {
                         .getItems()
                         .stream())
             .filter(Acceptance::wasNeverBound)
+// The empty name asks for an existing volume, which may come later.
+.filter(claim -> !"".equals(claim.getSpec().getStorageClassName()))
             .map(claim -> claim.getMetadata().getUid())
             .toList();
     return claims.stream()
@@ -41,10 +45,9 @@ public final class MissingStorageClass {
                     .v1()
                     .events()
                     .inNamespace(namespace)
-                    .withField("involvedObject.uid", uid)
-                    .list()
-                    .getItems()
-                    .stream())
+                    .withField("involvedObject.uid", uid) .list() .getItems() .stream()
+// The class may have been created since an earlier Event.
+.max(Comparator.comparing(event -> Objects.requireNonNullElse(event.getLastTimestamp(), ""))).stream())
         .flatMap(event -> in(event).stream())
         .findFirst();
   }
@@ -64,7 +67,7 @@ public final class MissingStorageClass {
                 + event.getInvolvedObject().getName()
                 + " gets no volume: "
                 + message
-                + "\n    fix: name a class that 'kubectl get storageclass' lists, as in storage(persistent(\"10Gi\", \"CLASS\")), and deploy again")
+                + "\n    fix: name a class that 'kubectl get storageclass' lists, as in storage(persistent(\"10Gi\", \"CLASS\")), or create a PersistentVolume that fits the claim; then deploy again")
         : Optional.empty();
   }
 }

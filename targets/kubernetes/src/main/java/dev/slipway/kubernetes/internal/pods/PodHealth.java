@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PodHealth(String reason, boolean permanent) {
   private static final String STOPPING = "the pod is being deleted";
-  private static final String STARTING = "the pod runs, but is not ready yet";
+  private static final String STOPPED = "the broker is stopped for a restart; if that call was interrupted, Kubernetes replaces the pod after its grace period";
+private static final String STARTING = "the pod runs, but is not ready yet";
   private static final String IN_PHASE = "the pod's phase is ";
   private static final Set<String> PERMANENT_REASONS =
       Set.of("InvalidImageName", "ErrImageNeverPull");
@@ -38,7 +39,7 @@ public record PodHealth(String reason, boolean permanent) {
   public String describe(String node) {
     return node
         + switch (reason) {
-          case STOPPING -> " is stopping";
+          case STOPPING, STOPPED -> " is stopping";
           case STARTING -> " is starting";
           case IN_PHASE + "Pending" -> " is pending";
           default -> " is not ready: " + reason;
@@ -77,7 +78,7 @@ public record PodHealth(String reason, boolean permanent) {
       return Optional.empty();
     }
     if (isStopping(pod)) {
-      return Optional.of(new PodHealth(STOPPING, false));
+      return Optional.of(new PodHealth(pod.isMarkedForDeletion() ? STOPPING : STOPPED, false));
     }
     Optional<PodHealth> container =
         containers(pod).stream().map(PodHealth::of).flatMap(Optional::stream).findFirst();

@@ -1,4 +1,8 @@
 package dev.slipway.kubernetes.internal.step;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.kubernetes.internal.session.PagedList;
 
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -46,7 +50,8 @@ final class RemoveUnboundClaims implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     DeployContext context = rollout.context();
-    List<HasMetadata> claims = new ArrayList<>();
+    requireUnchanged(rollout);
+List<HasMetadata> claims = new ArrayList<>();
     for (HasMetadata object : rollout.difference().observed().replaced()) {
       if (!(object instanceof PersistentVolumeClaim claim)) {
         // The StatefulSet would create its claims again.
@@ -66,6 +71,33 @@ final class RemoveUnboundClaims implements DeploymentStep {
     claims.forEach(claim -> awaitDeletion(claim, rollout));
   }
 
+  /** Stops before the first deletion if a claim has got a volume, or a pod a node, meanwhile. */
+  private static void requireUnchanged(Rollout rollout) {
+    DeployContext context = rollout.context();
+    for (HasMetadata object : rollout.difference().observed().replaced()) {
+      HasMetadata now = context.client().resource(object).get();
+      if ((now instanceof PersistentVolumeClaim claim && !hasNoVolume(claim, context)) || (now instanceof Pod pod && pod.getSpec().getNodeName() != null)) {
+        throw new ApplyException(FailureCode.CONCURRENT_CHANGE,
+            "Cluster '%s': %s has just got a volume, so its storage is not replaced.\n  fix: deploy again".formatted(rollout.plan().name(), Ownership.named(object)));
+      }
+    }
+  }
+
+  /** Checks the volumes too, since Kubernetes binds a volume before it binds the claim. */
+  private static boolean hasNoVolume(PersistentVolumeClaim claim, DeployContext context) {
+    String uid = claim.getMetadata().getUid();
+    try {
+      return Acceptance.wasNeverBound(claim)
+          && PagedList.<PersistentVolume, PersistentVolume>of(context.client().persistentVolumes(),
+              page -> page.stream().filter(volume -> volume.getSpec().getClaimRef() != null && uid.equals(volume.getSpec().getClaimRef().getUid())).toList()).isEmpty();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return true;
+    }
+  }
+
   private static boolean deleteIfUnbound(PersistentVolumeClaim claim, DeployContext context) {
     return context
         .tracker()
@@ -74,7 +106,7 @@ final class RemoveUnboundClaims implements DeploymentStep {
             Duration.ofMillis(200),
             () -> {
               PersistentVolumeClaim now = context.client().resource(claim).get();
-              if (now != null && Acceptance.wasNeverBound(now)) {
+              if (now != null && hasNoVolume(now, context)) {
                 context.writer().deleteUnbound(now);
                 return true;
               }

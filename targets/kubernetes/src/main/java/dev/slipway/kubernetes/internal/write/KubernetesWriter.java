@@ -1,4 +1,8 @@
 package dev.slipway.kubernetes.internal.write;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.stream.Stream;
+import java.util.function.Function;
+import java.time.Instant;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -139,9 +143,18 @@ public final class KubernetesWriter {
   }
 
   /** Sends the patch that stops a container for good. It counts as the deletion of its pod. */
-  public void stopContainer(Pod pod, Map<String, ?> patch) {
-    String json = client.getKubernetesSerialization().asJson(patch);
-    admittedForDeletion(pod).patch(context(PatchType.STRATEGIC_MERGE).build(), json);
+  public void stopContainer(Pod pod, Function<Instant, Map<String, ?>> patch) {
+    KubernetesSerialization json = client.getKubernetesSerialization();
+    Instant own = Instant.now();
+    // A dry run shows the time of the API server, from which the caller's clock may differ.
+    Instant now =
+        admittedForDeletion(pod).patch(context(PatchType.STRATEGIC_MERGE).withDryRun(List.of("All")).build(), json.asJson(patch.apply(own)))
+            .getMetadata().getManagedFields().stream()
+            .flatMap(entry -> Stream.ofNullable(entry.getTime()))
+            .map(Instant::parse)
+            .max(Instant::compareTo)
+            .orElse(own);
+    admittedForDeletion(pod).patch(context(PatchType.STRATEGIC_MERGE).build(), json.asJson(patch.apply(now)));
   }
 
   /**

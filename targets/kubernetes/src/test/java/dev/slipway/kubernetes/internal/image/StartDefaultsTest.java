@@ -77,6 +77,14 @@ class StartDefaultsTest {
   }
 
   @Test
+  void replacesNoVariableOfCustomImage() {
+    assertThat(render(with(zookeeper(1, 1), kafka -> kafka.image("example.com:5000/shop/kafka:3.9.2")), "orders-broker", set -> set).getEnv())
+        .extracting(EnvVar::getName).doesNotContain("KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS");
+    assertThat(render(with(zookeeper(1, 1), kafka -> kafka.image("example.com:5000/apache/kafka:3.9.2")), "orders-broker", set -> set).getEnv())
+        .extracting(EnvVar::getName).contains("KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS");
+  }
+
+  @Test
   void keepsShortNameOfUnchangedPod() {
     StatefulSet wanted = TestClusters.render(zookeeper(1, 1)).set(NodeRole.BROKER).orElseThrow();
     StatefulSet released =
