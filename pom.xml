@@ -109,19 +109,22 @@
     <groups>none()</groups>
     <!-- The output of each test class goes to a file in target/surefire-reports. Failures are still printed. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- No line for a test class that has passed. -->
+    <surefire.printSummary>false</surefire.printSummary>
     <shared.notice>NOTICE</shared.notice>
     <!-- Those whose tests start servers set more: much of their time is waiting. -->
     <surefire.forks>1</surefire.forks>
 
     <!-- The phases of what the profile "quickstart" leaves out. A plugin that is only skipped is still downloaded and loaded. -->
     <phase.enforcer>validate</phase.enforcer>
-    <phase.formatting>process-sources</phase.formatting>
-    <phase.licenses>process-classes</phase.licenses>
     <phase.test-resources>process-test-resources</phase.test-resources>
     <phase.test-compile>test-compile</phase.test-compile>
     <phase.test>test</phase.test>
-    <phase.archives>package</phase.archives>
-    <phase.analysis>verify</phase.analysis>
+    <!-- The phases of what only the profiles "lint" and "archives" add. -->
+    <phase.formatting>none</phase.formatting>
+    <phase.licenses>none</phase.licenses>
+    <phase.archives>none</phase.archives>
+    <phase.analysis>none</phase.analysis>
   </properties>
 
   <dependencyManagement>
@@ -428,6 +431,7 @@
           <executions>
             <execution>
               <id>enforce</id>
+              <inherited>false</inherited>
               <phase>${phase.enforcer}</phase>
               <goals>
                 <goal>enforce</goal>
@@ -446,6 +450,17 @@
                     <regex>(?=.*(none|any|thorough|api-server|cluster|mesh|docker|strimzi|osm))(none\(\)|any\(\)|thorough|api-server|cluster|mesh|docker|strimzi|osm|repeat|soak|[,|&amp;!() ])+</regex>
                     <regexMessage>groups: ${groups} (expected: at least one of none(), thorough, api-server, cluster, mesh, docker, strimzi and osm; repeat and soak may follow after a comma); see docs/CONTRIBUTING.md</regexMessage>
                   </requireProperty>
+                </rules>
+              </configuration>
+            </execution>
+            <execution>
+              <id>versions</id>
+              <phase>${phase.analysis}</phase>
+              <goals>
+                <goal>enforce</goal>
+              </goals>
+              <configuration>
+                <rules>
                   <dependencyConvergence/>
                   <banDuplicatePomDependencyVersions/>
                   <requirePluginVersions>
@@ -651,8 +666,14 @@
 
   <profiles>
     <profile>
-      <!-- Error Prone and NullAway, for main code and tests. They make the compiler six times slower. .ci/run activates this profile. -->
+      <!-- Formatting, dependency analysis, Error Prone and NullAway, for main code and tests. The last two make the compiler six times slower. .ci/run activates this profile. -->
       <id>lint</id>
+      <properties>
+        <phase.formatting>process-sources</phase.formatting>
+        <phase.licenses>process-classes</phase.licenses>
+        <phase.analysis>verify</phase.analysis>
+        <surefire.printSummary>true</surefire.printSummary>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -685,6 +706,20 @@
       </build>
     </profile>
     <profile>
+      <!-- The jars as they are published: with their licenses, sources and javadoc. -->
+      <id>archives</id>
+      <activation>
+        <property>
+          <name>skipDocs</name>
+          <value>false</value>
+        </property>
+      </activation>
+      <properties>
+        <phase.licenses>process-classes</phase.licenses>
+        <phase.archives>package</phase.archives>
+      </properties>
+    </profile>
+    <profile>
       <id>jdk25</id>
       <activation>
         <jdk>[25,)</jdk>
@@ -708,13 +743,9 @@
         <maven.test.skip>true</maven.test.skip>
         <skipChecks>true</skipChecks>
         <phase.enforcer>none</phase.enforcer>
-        <phase.formatting>none</phase.formatting>
-        <phase.licenses>none</phase.licenses>
         <phase.test-resources>none</phase.test-resources>
         <phase.test-compile>none</phase.test-compile>
         <phase.test>none</phase.test>
-        <phase.archives>none</phase.archives>
-        <phase.analysis>none</phase.analysis>
       </properties>
       <build>
         <!-- A separate folder, or later builds would skip the checks of these classes. -->
