@@ -37,7 +37,6 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -220,7 +219,7 @@ public final class SpecJson {
     try {
       return UserText.read(file).toString();
     } catch (UserText.EncodingException e) {
-      throw new UncheckedIOException(e.getMessage(), new CharacterCodingException());
+      throw new UncheckedIOException(e.getMessage(), new IOException(e));
     } catch (IOException e) {
       throw new UncheckedIOException(
           "specification: " + file + " (expected: a readable file in UTF-8): " + e, e);

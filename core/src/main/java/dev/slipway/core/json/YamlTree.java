@@ -173,35 +173,45 @@ final class YamlTree {
     return list;
   }
 
+  /**
+   * Reads an object. Other methods check it, since each level of a document needs a frame of this
+   * one.
+   */
   private ObjectNode object(int level, boolean hasBraces) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     Set<String> names = new HashSet<>();
     for (Event key = events.next(); !(key instanceof CollectionEndEvent); key = events.next()) {
       String name = name(key, level);
-      if (!names.add(name)) {
-        throw YamlErrors.at(
-            key,
-            "duplicate property '" + PrintableText.of(name) + "'",
-            name.equals("<<")
-                ? "one merge key, as in <<: [*first, *second]"
-                : "each property once");
-      }
-      JsonNode value = value(events.next(), level);
-      if (name.equals("<<") && key instanceof ScalarEvent scalar && scalar.isPlain()) {
-        merge(value, object, key);
-      } else if (value.isNull() && hasBraces && names.size() > 1 && !isBeforeColon(key)) {
-        throw YamlErrors.at(
-            key,
-            "a name without a value",
-            "quotes around a value with a comma, as in {cleanup.policy: \"compact,delete\"}; or "
-                + YamlErrors.PROPERTY);
-      } else if (value.isNull() && (name.contains(":") || name.contains("="))) {
-        throw YamlErrors.at(key, "a name without a value", YamlErrors.PROPERTY);
-      } else {
-        object.set(name, value);
-      }
+      requireNew(name, names, key);
+      put(object, key, name, value(events.next(), level), hasBraces && names.size() > 1);
     }
     return object;
+  }
+
+  private static void requireNew(String name, Set<String> names, Event key) {
+    if (!names.add(name)) {
+      throw YamlErrors.at(
+          key,
+          "duplicate property '" + PrintableText.of(name) + "'",
+          name.equals("<<") ? "one merge key, as in <<: [*first, *second]" : "each property once");
+    }
+  }
+
+  private static void put(
+      ObjectNode object, Event key, String name, JsonNode value, boolean followsComma) {
+    if (name.equals("<<") && key instanceof ScalarEvent scalar && scalar.isPlain()) {
+      merge(value, object, key);
+    } else if (value.isNull() && followsComma && !isBeforeColon(key)) {
+      throw YamlErrors.at(
+          key,
+          "a name without a value",
+          "quotes around a value with a comma, as in {cleanup.policy: \"compact,delete\"}; or "
+              + YamlErrors.PROPERTY);
+    } else if (value.isNull() && (name.contains(":") || name.contains("="))) {
+      throw YamlErrors.at(key, "a name without a value", YamlErrors.PROPERTY);
+    } else {
+      object.set(name, value);
+    }
   }
 
   private static boolean isBeforeColon(Event key) {

@@ -256,6 +256,7 @@ public final class Specs {
                     .operator()
                     .scrapedBy("prometheus", "monitoring")
                     .scrapedFromOutside()
+                    .placement(placement -> placement.nodeSelector("pool", "monitoring"))
                     .consumerLag(lag -> lag.version("1.8.0")))
         .mesh(istio())
         .build();

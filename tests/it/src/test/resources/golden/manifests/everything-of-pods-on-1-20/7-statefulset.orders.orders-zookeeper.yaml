@@ -45,10 +45,9 @@ spec:
       - command:
         - "bash"
         - "-ec"
-        - "if ((SLIPWAY_MEMORY_MIB < 2000)); then export ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-$((SLIPWAY_MEMORY_MIB\
-          \ / 2))}; fi; mkdir -p /data/zookeeper \"$ZOOCFGDIR\" \"$ZOO_LOG_DIR\";\
-          \ cp /etc/slipway/\"$POD_NAME\".myid /data/zookeeper/myid; cp /etc/slipway/\"\
-          $POD_NAME\".cfg \"$ZOOCFGDIR/zoo.cfg\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
+        - "mkdir -p /data/zookeeper \"$ZOOCFGDIR\" \"$ZOO_LOG_DIR\"; cp /etc/slipway/\"\
+          $POD_NAME\".myid /data/zookeeper/myid; cp /etc/slipway/\"$POD_NAME\".cfg\
+          \ \"$ZOOCFGDIR/zoo.cfg\"; export SERVER_JVMFLAGS=\"-Dzookeeper.db.autocreate=false\
           \ ${SERVER_JVMFLAGS:-}\"; if [ ! -e /etc/slipway/exempt-from-validation\
           \ ] || grep -qxF \"$POD_NAME\" /etc/slipway/exempt-from-validation; then\
           \ touch /data/zookeeper/initialize; fi; exec zkServer.sh start-foreground"
@@ -66,14 +65,6 @@ spec:
           value: "/tmp/conf"
         - name: "ZOO_LOG_DIR"
           value: "/tmp/logs"
-        - name: "JMXDISABLE"
-          value: "true"
-        - name: "SLIPWAY_MEMORY_MIB"
-          valueFrom:
-            resourceFieldRef:
-              containerName: "zookeeper"
-              divisor: "1Mi"
-              resource: "limits.memory"
         image: "registry.example.com/zookeeper:3.9.4"
         imagePullPolicy: "IfNotPresent"
         name: "zookeeper"

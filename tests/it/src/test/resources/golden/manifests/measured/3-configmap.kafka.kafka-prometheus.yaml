@@ -46,7 +46,7 @@ data:
           namespace: kafka
         annotations:
           summary: 'Cluster kafka/kafka: {{ $value }} partitions have no leader'
-          description: Clients can't write to or read from them. Start the brokers with their replicas. Don't restore a volume snapshot, which can delete later records on all replicas.
+          description: Clients can't write to or read from them. Restore the brokers with their replicas.
       - alert: KafkaPartitionsUnderReplicated
         expr: sum(kafka_server_replicamanager_underreplicatedpartitions{cluster="kafka",namespace="kafka"}) > 0 unless on () sum(up{cluster="kafka",namespace="kafka",job="broker"}) < 3
         for: 5m
@@ -76,7 +76,7 @@ data:
           namespace: kafka
         annotations:
           summary: 'Cluster kafka/kafka: the logs of {{ $labels.pod }} use {{ $value | humanize1024 }}B of 100Gi'
-          description: A broker stops when its disk is full. Use larger volumes, or delete the oldest records of the largest topics with a lower retention.bytes.
+          description: A broker stops when its disk is full. Reduce retention.bytes of the largest topics, or use larger volumes.
       - alert: KafkaDeploymentUnfinished
         expr: min(slipway_unfinished_deployment_timestamp_seconds{cluster="kafka",namespace="kafka"} > 0) < time() - 3600 unless on () max(process_start_time_seconds{cluster="kafka",namespace="kafka"}) > time() - 3600 unless on () sum(kafka_server_replicamanager_reassigningpartitions{cluster="kafka",namespace="kafka"}) > 0
         for: 5m

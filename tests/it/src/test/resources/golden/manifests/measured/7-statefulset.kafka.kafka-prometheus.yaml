@@ -22,8 +22,8 @@ spec:
   template:
     metadata:
       annotations:
-        slipway.dev/config-hash: "1f61745168b0"
-        slipway.dev/node-hashes: "kafka-prometheus-0=1f61745168b0"
+        slipway.dev/config-hash: "cf4d04d5e2ab"
+        slipway.dev/node-hashes: "kafka-prometheus-0=cf4d04d5e2ab"
       labels:
         app.kubernetes.io/component: "prometheus"
         app.kubernetes.io/instance: "kafka"

@@ -2,6 +2,7 @@ package dev.slipway.verify.existing;
 
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.json.MalformedSpecException;
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.verify.internal.source.JavaSource;
@@ -118,7 +119,7 @@ public final class ClusterDescription {
 
   private static Map<String, String> storedNames(Path file) {
     try {
-      ClusterSpec stored = SpecFile.read(file);
+      ClusterSpec stored = SpecJson.create().read(file);
       // The file of an earlier version lacks the principals.
       return stored.origin().isPresent() ? UserNames.in(stored) : Map.of();
     } catch (UncheckedIOException | MalformedSpecException none) {

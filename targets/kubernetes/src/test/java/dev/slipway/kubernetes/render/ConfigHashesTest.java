@@ -118,8 +118,15 @@ class ConfigHashesTest {
   /** Tests a setting with a reference, which brokers resolve at startup. */
   @Test
   void changesWithConfigProviderReference() {
-    assertThat(hashes(Rendering.of(withSetting("num.io.threads", "${env:THREADS}")), "c-broker"))
-        .isNotEqualTo(hashes(Rendering.of(Rendering.cluster(3, 3)), "c-broker"));
+    ClusterSpec declared = withSetting("config.providers", "env").build();
+
+    assertThat(
+            hashes(
+                Rendering.of(
+                    declared.toBuilder()
+                        .kafka(kafka -> kafka.setting("num.io.threads", "${env:THREADS}"))),
+                "c-broker"))
+        .isNotEqualTo(hashes(Rendering.of(declared.toBuilder()), "c-broker"));
   }
 
   @Test

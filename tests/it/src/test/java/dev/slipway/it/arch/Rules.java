@@ -248,7 +248,8 @@ final class Rules {
 
   static final ArchRule PLANNING_IS_PURE =
       noClasses()
-          .that(PURE)
+          // SpecJson passes the Path of a user to UserText.
+          .that(PURE.and(not(within(BASE + "core.json.SpecJson"))).as("are pure"))
           .should()
           .dependOnClassesThat(IO_CLASSES.or(resideInAnyPackage("java.util.concurrent..")))
           .because("a plan is a function of values: no input, no output, no threads");
@@ -331,6 +332,7 @@ final class Rules {
                       // Only core is on the class paths of both a test and its child JVMs.
                       BASE + "core.internal.system.FileRetry",
                       BASE + "core.internal.system.FileTree",
+                      BASE + "core.internal.text.UserText",
                       BASE + "core.configuration.UserFile",
                       BASE + "core.configuration.UserFolder"))
                   .as("neither connect to nodes nor read the user's files"))

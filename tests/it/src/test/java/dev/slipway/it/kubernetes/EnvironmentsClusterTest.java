@@ -147,10 +147,23 @@ class EnvironmentsClusterTest {
           .doesNotContain("250m")
           .doesNotContain("Never");
 
-      String mount = "[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/volumeMounts/0/mountPath\",\"value\":\"%s\"}]";
+      String mount =
+          "[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/volumeMounts/0/mountPath\",\"value\":\"%s\"}]";
       set.patch(PatchContext.of(PatchType.JSON), mount.formatted("/elsewhere"));
-      assertThat(real.target().diff(spec).explain()).containsPattern("volumeMounts.* was changed outside Slipway");
-      set.patch(PatchContext.of(PatchType.JSON), mount.formatted(planned.getSpec().getTemplate().getSpec().getContainers().get(0).getVolumeMounts().get(0).getMountPath()));
+      assertThat(real.target().diff(spec).explain())
+          .containsPattern("volumeMounts.* was changed outside Slipway");
+      set.patch(
+          PatchContext.of(PatchType.JSON),
+          mount.formatted(
+              planned
+                  .getSpec()
+                  .getTemplate()
+                  .getSpec()
+                  .getContainers()
+                  .get(0)
+                  .getVolumeMounts()
+                  .get(0)
+                  .getMountPath()));
 
       PatchContext merge = PatchContext.of(PatchType.STRATEGIC_MERGE);
       String broker =

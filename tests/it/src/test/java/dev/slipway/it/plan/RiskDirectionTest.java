@@ -46,7 +46,8 @@ class RiskDirectionTest {
 
   private static ClusterPlan plan(ClusterSpec spec) {
     return Planner.plan(
-        spec, KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
+        spec.toBuilder().kafka(kafka -> kafka.setting("config.providers", "env")).build(),
+        KubernetesFacts.builder().clusterId("MkU3OEVBNTcwNTJENDM2Qg").build());
   }
 
   private static Set<RiskCode> risks(ClusterSpec deployed, ClusterSpec next) {

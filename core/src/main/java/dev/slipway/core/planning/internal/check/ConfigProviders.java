@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The configuration providers of a node. Kafka resolves no other placeholders than theirs. */
 record ConfigProviders(Set<String> names) {
-  /** Those of topics and of ZooKeeper, whose settings nobody resolves. */
+  /** The providers of topics and of ZooKeeper, whose settings nobody resolves. */
   static final ConfigProviders NONE = new ConfigProviders(Set.of());
 
   /** The providers that an operator declares in every node, by the name of its target. */

@@ -111,8 +111,13 @@ public final class FieldComparison {
       return there.isOfPolicy() ? Optional.empty() : Optional.of(path);
     }
     // If somebody has replaced an element, a deployment keeps the new one and adds the planned one.
-    Existing list = there.admitted().size() == wanted.size() ? there : new Existing(there.value(), wanted, List.of());
-    for (int i = 0; i < wanted.size(); i++) { Optional<String> difference = difference(path + "[" + i + "]", wanted.get(i), list.element(i));
+    Existing list =
+        there.admitted().size() == wanted.size()
+            ? there
+            : new Existing(there.value(), wanted, List.of());
+    for (int i = 0; i < wanted.size(); i++) {
+      Optional<String> difference =
+          difference(path + "[" + i + "]", wanted.get(i), list.element(i));
       if (difference.isPresent()) {
         return difference;
       }

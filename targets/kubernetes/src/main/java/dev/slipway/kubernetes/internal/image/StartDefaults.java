@@ -1,5 +1,4 @@
 package dev.slipway.kubernetes.internal.image;
-import java.util.regex.Pattern;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -16,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceFieldSelector;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 public final class StartDefaults {
 
   /** The public images, also in the registry of a mirror. */
-  private static final Pattern PUBLIC_IMAGE = Pattern.compile("(.*/)?apache/kafka([:@].*)?|(.*/library/)?zookeeper([:@].*)?");
+  private static final Pattern PUBLIC_IMAGE =
+      Pattern.compile("(.*/)?apache/kafka([:@].*)?|(.*/library/)?zookeeper([:@].*)?");
 
   private static final String GRACE = "SLIPWAY_GRACE_SECONDS";
   private static final String MEMORY = "SLIPWAY_MEMORY_MIB";
@@ -66,7 +67,11 @@ public final class StartDefaults {
                       .ifPresent(
                           node -> {
                             replaceImage(node, nodes.image(), ImageRegistry.of(nodes, plan.spec()));
-                            addVariables(node, nodes.role(), pod, PUBLIC_IMAGE.matcher(nodes.image()).matches());
+                            addVariables(
+                                node,
+                                nodes.role(),
+                                pod,
+                                PUBLIC_IMAGE.matcher(nodes.image()).matches());
                           }));
     }
     for (CompanionPlan workload : plan.companions()) {
@@ -94,12 +99,13 @@ public final class StartDefaults {
     }
   }
 
-  private static void addVariables(Container node, NodeRole role, PodSpec pod, boolean hasPublicImage) {
+  private static void addVariables(
+      Container node, NodeRole role, PodSpec pod, boolean hasPublicImage) {
     if (role == NodeRole.BROKER && pod.getTerminationGracePeriodSeconds() != null) {
       add(node, variable(GRACE, pod.getTerminationGracePeriodSeconds().toString()));
     }
     // The variables of other images and sources are unknown, and these would replace them.
- if (!hasPublicImage || !node.getEnvFrom().isEmpty()) {
+    if (!hasPublicImage || !node.getEnvFrom().isEmpty()) {
       return;
     }
     if (role != NodeRole.ZOOKEEPER) {

@@ -1,12 +1,12 @@
 package dev.slipway.kubernetes.internal.pods;
-import java.util.Objects;
-import java.util.Comparator;
 
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,8 +34,8 @@ public final class MissingStorageClass {
                         .getItems()
                         .stream())
             .filter(Acceptance::wasNeverBound)
-// The empty name asks for an existing volume, which may come later.
-.filter(claim -> !"".equals(claim.getSpec().getStorageClassName()))
+            // The empty name asks for an existing volume, which may come later.
+            .filter(claim -> !"".equals(claim.getSpec().getStorageClassName()))
             .map(claim -> claim.getMetadata().getUid())
             .toList();
     return claims.stream()
@@ -45,9 +45,15 @@ public final class MissingStorageClass {
                     .v1()
                     .events()
                     .inNamespace(namespace)
-                    .withField("involvedObject.uid", uid) .list() .getItems() .stream()
-// The class may have been created since an earlier Event.
-.max(Comparator.comparing(event -> Objects.requireNonNullElse(event.getLastTimestamp(), ""))).stream())
+                    .withField("involvedObject.uid", uid)
+                    .list()
+                    .getItems()
+                    .stream()
+                    // The class may have been created since an earlier Event.
+                    .max(
+                        Comparator.comparing(
+                            event -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
+                    .stream())
         .flatMap(event -> in(event).stream())
         .findFirst();
   }

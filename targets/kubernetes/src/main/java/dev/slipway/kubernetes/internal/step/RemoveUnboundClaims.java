@@ -1,9 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.Pod;
-import dev.slipway.core.problem.ApplyException;
-import dev.slipway.kubernetes.internal.session.PagedList;
 
+import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Changes.Action;
@@ -13,10 +10,13 @@ import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.net.HttpURLConnection;
@@ -51,7 +51,7 @@ final class RemoveUnboundClaims implements DeploymentStep {
   public void run(Rollout rollout) {
     DeployContext context = rollout.context();
     requireUnchanged(rollout);
-List<HasMetadata> claims = new ArrayList<>();
+    List<HasMetadata> claims = new ArrayList<>();
     for (HasMetadata object : rollout.difference().observed().replaced()) {
       if (!(object instanceof PersistentVolumeClaim claim)) {
         // The StatefulSet would create its claims again.
@@ -76,9 +76,12 @@ List<HasMetadata> claims = new ArrayList<>();
     DeployContext context = rollout.context();
     for (HasMetadata object : rollout.difference().observed().replaced()) {
       HasMetadata now = context.client().resource(object).get();
-      if ((now instanceof PersistentVolumeClaim claim && !hasNoVolume(claim, context)) || (now instanceof Pod pod && pod.getSpec().getNodeName() != null)) {
-        throw new ApplyException(FailureCode.CONCURRENT_CHANGE,
-            "Cluster '%s': %s has just got a volume, so its storage is not replaced.\n  fix: deploy again".formatted(rollout.plan().name(), Ownership.named(object)));
+      if ((now instanceof PersistentVolumeClaim claim && !hasNoVolume(claim, context))
+          || (now instanceof Pod pod && pod.getSpec().getNodeName() != null)) {
+        throw new ApplyException(
+            FailureCode.CONCURRENT_CHANGE,
+            "Cluster '%s': %s has just got a volume, so its storage is not replaced.\n  fix: deploy again"
+                .formatted(rollout.plan().name(), Ownership.named(object)));
       }
     }
   }
@@ -88,8 +91,16 @@ List<HasMetadata> claims = new ArrayList<>();
     String uid = claim.getMetadata().getUid();
     try {
       return Acceptance.wasNeverBound(claim)
-          && PagedList.<PersistentVolume, PersistentVolume>of(context.client().persistentVolumes(),
-              page -> page.stream().filter(volume -> volume.getSpec().getClaimRef() != null && uid.equals(volume.getSpec().getClaimRef().getUid())).toList()).isEmpty();
+          && PagedList.<PersistentVolume, PersistentVolume>of(
+                  context.client().persistentVolumes(),
+                  page ->
+                      page.stream()
+                          .filter(
+                              volume ->
+                                  volume.getSpec().getClaimRef() != null
+                                      && uid.equals(volume.getSpec().getClaimRef().getUid()))
+                          .toList())
+              .isEmpty();
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;

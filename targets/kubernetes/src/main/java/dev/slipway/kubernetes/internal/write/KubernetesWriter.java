@@ -1,8 +1,4 @@
 package dev.slipway.kubernetes.internal.write;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.time.Instant;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -17,8 +13,12 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,13 +148,19 @@ public final class KubernetesWriter {
     Instant own = Instant.now();
     // A dry run shows the time of the API server, from which the caller's clock may differ.
     Instant now =
-        admittedForDeletion(pod).patch(context(PatchType.STRATEGIC_MERGE).withDryRun(List.of("All")).build(), json.asJson(patch.apply(own)))
-            .getMetadata().getManagedFields().stream()
+        admittedForDeletion(pod)
+            .patch(
+                context(PatchType.STRATEGIC_MERGE).withDryRun(List.of("All")).build(),
+                json.asJson(patch.apply(own)))
+            .getMetadata()
+            .getManagedFields()
+            .stream()
             .flatMap(entry -> Stream.ofNullable(entry.getTime()))
             .map(Instant::parse)
             .max(Instant::compareTo)
             .orElse(own);
-    admittedForDeletion(pod).patch(context(PatchType.STRATEGIC_MERGE).build(), json.asJson(patch.apply(now)));
+    admittedForDeletion(pod)
+        .patch(context(PatchType.STRATEGIC_MERGE).build(), json.asJson(patch.apply(now)));
   }
 
   /**

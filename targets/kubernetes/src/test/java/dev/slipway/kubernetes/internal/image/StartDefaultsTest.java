@@ -78,10 +78,25 @@ class StartDefaultsTest {
 
   @Test
   void replacesNoVariableOfCustomImage() {
-    assertThat(render(with(zookeeper(1, 1), kafka -> kafka.image("example.com:5000/shop/kafka:3.9.2")), "orders-broker", set -> set).getEnv())
-        .extracting(EnvVar::getName).doesNotContain("KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS");
-    assertThat(render(with(zookeeper(1, 1), kafka -> kafka.image("example.com:5000/apache/kafka:3.9.2")), "orders-broker", set -> set).getEnv())
-        .extracting(EnvVar::getName).contains("KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS");
+    assertThat(
+            render(
+                    with(
+                        zookeeper(1, 1), kafka -> kafka.image("example.com:5000/shop/kafka:3.9.2")),
+                    "orders-broker",
+                    set -> set)
+                .getEnv())
+        .extracting(EnvVar::getName)
+        .doesNotContain("KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS");
+    assertThat(
+            render(
+                    with(
+                        zookeeper(1, 1),
+                        kafka -> kafka.image("example.com:5000/apache/kafka:3.9.2")),
+                    "orders-broker",
+                    set -> set)
+                .getEnv())
+        .extracting(EnvVar::getName)
+        .contains("KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS");
   }
 
   @Test
