@@ -162,7 +162,8 @@ final class RealCluster implements AfterEachCallback, AutoCloseable {
   private final class Counter implements Interceptor {
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-      (request.method().equals("GET") ? reads : writes).incrementAndGet();
+      boolean isDryRun = String.valueOf(request.uri().getQuery()).contains("dryRun=All");
+      (request.method().equals("GET") || isDryRun ? reads : writes).incrementAndGet();
     }
   }
 }
