@@ -60,8 +60,9 @@ public final class AddressVerifier {
   /**
    * Waits until each new address of a broker leads to that broker, if the one that it replaces can
    * be reached from here. This keeps a working address from being replaced by one that doesn't
-   * work. Any other address of a load balancer is awaited for a limited time: it works only some
-   * time after it is assigned, but never from here if the load balancer is private.
+   * work. The same holds for a load balancer if that of another broker can be reached. Any other
+   * address of a load balancer is awaited for a limited time: it works only some time after it is
+   * assigned, but never from here if the load balancer is private.
    *
    * @throws NotReadyException if an address does not lead to the broker in time
    */
@@ -77,10 +78,12 @@ public final class AddressVerifier {
           || address.get().toString().equals(now.advertised().get(name))) {
         continue;
       }
+      boolean isOfLoadBalancer = listener.advertised().source() == AddressSource.LOAD_BALANCER;
       if (replaced(broker, name, now, wanted)
-          .anyMatch(old -> whyNot(broker, planned, old, RESPONSE_TIMEOUT, true).isEmpty())) {
+              .anyMatch(old -> whyNot(broker, planned, old, RESPONSE_TIMEOUT, true).isEmpty())
+          || (isOfLoadBalancer && reachesAnother(broker, planned))) {
         prove(broker, planned, address.get(), true);
-      } else if (listener.advertised().source() == AddressSource.LOAD_BALANCER) {
+      } else if (isOfLoadBalancer) {
         awaitLoadBalancer(broker, planned, address.get());
       }
     }
@@ -282,6 +285,23 @@ public final class AddressVerifier {
               + stateAndFix,
           List.of());
     }
+  }
+
+  /** Tries the address of one other broker, since each attempt can take seconds. */
+  private boolean reachesAnother(int broker, ListenerPlan listener) {
+    return plan.brokers().stream()
+        .map(BrokerPlan::id)
+        .filter(other -> other != broker && planned(other, listener).isPresent())
+        .limit(1)
+        .anyMatch(
+            other ->
+                whyNot(
+                        other,
+                        listener,
+                        planned(other, listener).orElseThrow(),
+                        RESPONSE_TIMEOUT,
+                        true)
+                    .isEmpty());
   }
 
   private void awaitLoadBalancer(int broker, ListenerPlan listener, Endpoint address) {
