@@ -79,9 +79,11 @@ public final class AddressVerifier {
         continue;
       }
       boolean isOfLoadBalancer = listener.advertised().source() == AddressSource.LOAD_BALANCER;
-      if (replaced(broker, name, now, wanted)
-              .anyMatch(old -> whyNot(broker, planned, old, RESPONSE_TIMEOUT, true).isEmpty())
-          || (isOfLoadBalancer && reachesAnother(broker, planned))) {
+      // The former address of a load balancer is usually gone, so trying it takes the whole
+      // timeout.
+      if ((isOfLoadBalancer && reachesAnother(broker, planned))
+          || replaced(broker, name, now, wanted)
+              .anyMatch(old -> whyNot(broker, planned, old, RESPONSE_TIMEOUT, true).isEmpty())) {
         prove(broker, planned, address.get(), true);
       } else if (isOfLoadBalancer) {
         awaitLoadBalancer(broker, planned, address.get());
