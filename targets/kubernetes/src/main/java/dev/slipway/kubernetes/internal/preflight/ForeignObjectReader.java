@@ -95,6 +95,7 @@ public record ForeignObjectReader(KubernetesClient client) {
     try {
       for (HasMetadata object : difference.objects().keySet()) {
         if (object instanceof StatefulSet set
+            && StorageClassCheck.addsNodes(set, difference.observed())
             && !StorageClassCheck.neededTemplates(set, own).isEmpty()) {
           whyNoVolume(set, difference.observed()).ifPresent(reason -> found.put(set, reason));
         }

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.preflight;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -23,6 +24,15 @@ public final class StorageClassCheck {
   private static final int MAX_NAMES = 10;
 
   private StorageClassCheck() {}
+
+  /** Checks whether a StatefulSet is new, is replaced, or gets more pods than it has. */
+  static boolean addsNodes(StatefulSet set, ExistingObjects observed) {
+    return observed
+        .like(set)
+        .map(StatefulSet.class::cast)
+        .filter(there -> there.getSpec().getReplicas() >= set.getSpec().getReplicas())
+        .isEmpty();
+  }
 
   /** Returns the templates from which a StatefulSet would create claims, besides existing ones. */
   static List<PersistentVolumeClaim> neededTemplates(StatefulSet set, List<String> existing) {

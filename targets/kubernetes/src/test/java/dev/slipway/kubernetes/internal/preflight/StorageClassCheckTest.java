@@ -5,6 +5,7 @@ import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -49,6 +50,16 @@ class StorageClassCheckTest {
     assertThat(StorageClassCheck.whyNoClass(claim(""), classes)).isEmpty();
     assertThat(StorageClassCheck.whyNoClass(claim(null), List.of(storageClass("gp3", true))))
         .isEmpty();
+  }
+
+  @Test
+  void checksOnlyNewNodes() {
+    StatefulSet two = render(zookeeper(1, 2)).set(NodeRole.BROKER).orElseThrow();
+    StatefulSet three = render(zookeeper(1, 3)).set(NodeRole.BROKER).orElseThrow();
+
+    assertThat(StorageClassCheck.addsNodes(two, ExistingObjects.of(List.of()))).isTrue();
+    assertThat(StorageClassCheck.addsNodes(three, ExistingObjects.of(List.of(two)))).isTrue();
+    assertThat(StorageClassCheck.addsNodes(two, ExistingObjects.of(List.of(two)))).isFalse();
   }
 
   @Test
