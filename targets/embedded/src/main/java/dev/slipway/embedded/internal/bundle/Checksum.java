@@ -17,7 +17,7 @@ public final class Checksum {
 
   public static final int HEXADECIMAL = 16;
 
-  private static final int BLOCK = 1 << 18;
+  private static final int BLOCK = 1 << 16;
 
   private Checksum() {}
 
@@ -25,7 +25,8 @@ public final class Checksum {
   public static long of(Path file) throws IOException {
     CRC32 checksum = new CRC32();
     try (FileChannel channel = FileChannel.open(file)) {
-      ByteBuffer block = ByteBuffer.allocateDirect(BLOCK);
+      // A direct buffer for each file would stay until the next garbage collection.
+      ByteBuffer block = ByteBuffer.allocate(BLOCK);
       while (channel.read(block) >= 0) {
         checksum.update(block.flip());
         block.clear();
