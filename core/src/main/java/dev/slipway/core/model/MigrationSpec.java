@@ -32,7 +32,8 @@ public record MigrationSpec(KraftSpec controllers, Phase phase) {
     /** In a rollback, brokers return to the settings of {@link #DUAL_WRITE}. */
     BROKER_ROLLBACK,
     /**
-     * In a rollback, controllers are deleted with their data, and a broker becomes the controller.
+     * In a rollback, controllers are deleted, and a broker becomes the controller. Their volumes
+     * stay if they may have metadata that ZooKeeper lacks.
      */
     CONTROLLER_REMOVAL
   }

@@ -115,7 +115,7 @@ class LargeFilesTest {
     write(file, "[\"€", "a".repeat(1_000), 19_900, "\"]");
     assertThatThrownBy(() -> Twin.of(file)).hasMessageContaining("too long a value");
     write(file, "", "a".repeat(1_000), 34_000, "");
-    assertThatThrownBy(() -> Twin.of(file)).hasMessageContaining("at most 32 MiB");
+    assertThatThrownBy(() -> Twin.of(file)).hasMessageContainingAll("at most 32 MiB", "fix: ");
 
     String start =
         "# €\napiVersion: slipway.dev/v1\nspec:\n quorum: {kind: combined-kraft}\n kafka:\n  brokers: 1\n  topics:\n";

@@ -116,7 +116,10 @@ public final class UserText {
   private static void requireSize(String name, long size) {
     if (size > MAX_BYTES) {
       throw new IllegalArgumentException(
-          name + ": too large (expected: at most " + (MAX_BYTES >> 20) + " MiB)");
+          name
+              + ": too large (expected: at most "
+              + (MAX_BYTES >> 20)
+              + " MiB)\n  fix: pass a file that describes only one cluster");
     }
   }
 }
