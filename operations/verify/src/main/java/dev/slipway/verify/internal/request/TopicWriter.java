@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
@@ -20,11 +21,14 @@ import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
@@ -54,7 +58,10 @@ public record TopicWriter(KafkaRequests kafka) {
    * @return the errors by topic, which include {@link TopicExistsException}
    */
   public Map<String, Throwable> create(Collection<NewTopic> topics) {
-    Map<String, Throwable> errors = request(topics);
+    Map<String, KafkaFuture<Uuid>> ids = new HashMap<>();
+    Map<String, Throwable> errors = request(topics, ids);
+    ids.keySet().removeAll(errors.keySet());
+    awaitEndOfFormerTopics(ids);
     List<TopicPartition> created = new ArrayList<>();
     for (NewTopic topic : topics) {
       if (!errors.containsKey(topic.name())) {
@@ -64,6 +71,39 @@ public record TopicWriter(KafkaRequests kafka) {
     awaitNewLeaders(created)
         .ifPresent(error -> created.forEach(partition -> errors.put(partition.topic(), error)));
     return errors;
+  }
+
+  /**
+   * Waits while a broker lists a deleted topic under the name of a new one. Its leaders would
+   * respond too, and accept records that are then lost.
+   */
+  private void awaitEndOfFormerTopics(Map<String, KafkaFuture<Uuid>> responses) {
+    Map<String, Uuid> ids = new HashMap<>();
+    // Kafka names no id to a client that may not read the topic's settings.
+    responses.forEach(
+        (topic, id) ->
+            kafka
+                .response(id)
+                .value()
+                .filter(known -> !known.equals(Uuid.ZERO_UUID))
+                .ifPresent(known -> ids.put(topic, known)));
+    if (!ids.isEmpty()) {
+      kafka
+          .deadline()
+          .pollRequest(
+              () ->
+                  kafka
+                      .response(new TopicReader(kafka).requestList())
+                      .value()
+                      .orElse(Map.of())
+                      .values(),
+              listed -> listed.stream().noneMatch(topic -> isFormer(topic, ids)));
+    }
+  }
+
+  private static boolean isFormer(TopicListing topic, Map<String, Uuid> ids) {
+    return ids.containsKey(topic.name())
+        && !Set.of(Uuid.ZERO_UUID, ids.get(topic.name())).contains(topic.topicId());
   }
 
   /** Waits for leaders, and returns a failure. A client that may not read the topics can't wait. */
@@ -83,6 +123,11 @@ public record TopicWriter(KafkaRequests kafka) {
    * time.
    */
   public Map<String, Throwable> request(Collection<NewTopic> topics) {
+    return request(topics, new HashMap<>());
+  }
+
+  private Map<String, Throwable> request(
+      Collection<NewTopic> topics, Map<String, KafkaFuture<Uuid>> ids) {
     Map<String, Throwable> errors = new TreeMap<>();
 
     List<NewTopic> missing = new ArrayList<>(topics);
@@ -93,7 +138,11 @@ public record TopicWriter(KafkaRequests kafka) {
               kafka.forEachResponse(
                   Batches.of(missing, TopicWriter::records),
                   NewTopic::name,
-                  batch -> kafka.admin().createTopics(batch).values(),
+                  batch -> {
+                    CreateTopicsResult result = kafka.admin().createTopics(batch);
+                    batch.forEach(topic -> ids.put(topic.name(), result.topicId(topic.name())));
+                    return result.values();
+                  },
                   (topic, response) -> note(topic, response, errors));
               missing.removeIf(topic -> !isTransient(errors.get(topic.name())));
               return missing;
