@@ -108,8 +108,8 @@
           <systemPropertyVariables>
             <groups>thorough</groups>
           </systemPropertyVariables>
-          <!-- What these two show doesn't depend on JUnit. -->
-          <test>*Test,!ClassLoadersTest,!TargetSelectorTest</test>
+          <!-- What these three show doesn't depend on JUnit. -->
+          <test>*Test,!ClassLoadersTest,!TargetSelectorTest,!FailureReportTest#showsRecordsWhenAwaitedRecordIsMissing</test>
         </configuration>
       </plugin>
     </plugins>
