@@ -118,9 +118,6 @@ public final class OsmRenderer implements MeshRenderer<OpenServiceMesh> {
   @Override
   public Stream<MeshFinding> preflight(
       OpenServiceMesh mesh, RenderContext context, KubernetesClient client) {
-    if (mesh.skipsPreflight()) {
-      return Stream.of();
-    }
     return findings(mesh, context, client, true);
   }
 
@@ -129,6 +126,9 @@ public final class OsmRenderer implements MeshRenderer<OpenServiceMesh> {
       RenderContext context,
       KubernetesClient client,
       boolean checksManagedFields) {
+    if (mesh.skipsPreflight()) {
+      return Stream.of();
+    }
     OsmState observed = new OsmStateReader(mesh, client).read(context);
     List<Integer> excluded =
         observed.config().value().map(OsmState.Config::excludedInbound).orElse(List.of());

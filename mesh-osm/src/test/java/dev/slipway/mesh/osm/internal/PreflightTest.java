@@ -71,6 +71,14 @@ class PreflightTest {
   }
 
   @Test
+  void readsNothingWithoutPreflight() {
+    OsmRenderer renderer = new OsmRenderer();
+
+    assertThat(renderer.beforePrepare(OSM.withoutPreflight(), null, null)).isEmpty();
+    assertThat(renderer.preflight(OSM.withoutPreflight(), null, null)).isEmpty();
+  }
+
+  @Test
   void findsNothingForValidMesh() {
     assertThat(findings(OSM, CONFIG, "v1.2.4", true)).isEmpty();
     assertThat(findingsOfNamespace(MONITORED_BY_OSM, INJECTION_ENABLED)).isEmpty();
