@@ -33,7 +33,7 @@ public final class SuiteBenchmark {
       List.of(
           new Row("EmbeddedKafka, 20, each dirtied", MOVED, 20, DIRTIES, ""),
           new Row(
-              "EmbeddedKafka, 5 of 10 tests, dirtied after each test",
+              "EmbeddedKafka, 5 with 10 tests each, dirtied after each test",
               MOVED,
               5,
               DIRTIES
