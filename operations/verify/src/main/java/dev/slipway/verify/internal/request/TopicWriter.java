@@ -61,7 +61,9 @@ public record TopicWriter(KafkaRequests kafka) {
     Map<String, KafkaFuture<Uuid>> ids = new HashMap<>();
     Map<String, Throwable> errors = request(topics, ids);
     ids.keySet().removeAll(errors.keySet());
-    awaitEndOfFormerTopics(ids);
+    for (String topic : awaitEndOfFormerTopics(ids)) {
+      errors.put(topic, new TimeoutException("a broker still lists a deleted topic of this name"));
+    }
     List<TopicPartition> created = new ArrayList<>();
     for (NewTopic topic : topics) {
       if (!errors.containsKey(topic.name())) {
@@ -74,10 +76,13 @@ public record TopicWriter(KafkaRequests kafka) {
   }
 
   /**
-   * Waits while a broker lists a deleted topic under the name of a new one. Its leaders would
-   * respond too, and accept records that are then lost.
+   * Waits while the responding broker lists a deleted topic under the name of a new one. Its
+   * leaders would respond too, and accept records that are then lost. Kafka's client can't ask each
+   * broker.
+   *
+   * @return the names that are still listed so at the time limit
    */
-  private void awaitEndOfFormerTopics(Map<String, KafkaFuture<Uuid>> responses) {
+  private List<String> awaitEndOfFormerTopics(Map<String, KafkaFuture<Uuid>> responses) {
     Map<String, Uuid> ids = new HashMap<>();
     // Kafka names no id to a client that may not read the topic's settings.
     responses.forEach(
@@ -87,18 +92,24 @@ public record TopicWriter(KafkaRequests kafka) {
                 .value()
                 .filter(known -> !known.equals(Uuid.ZERO_UUID))
                 .ifPresent(known -> ids.put(topic, known)));
-    if (!ids.isEmpty()) {
-      kafka
-          .deadline()
-          .pollRequest(
-              () ->
-                  kafka
-                      .response(new TopicReader(kafka).requestList())
-                      .value()
-                      .orElse(Map.of())
-                      .values(),
-              listed -> listed.stream().noneMatch(topic -> isFormer(topic, ids)));
+    if (ids.isEmpty()) {
+      return List.of();
     }
+    // Without a response, the wait for the leaders reports the failure.
+    return kafka
+        .deadline()
+        .pollRequest(
+            () ->
+                kafka
+                    .response(new TopicReader(kafka).requestList())
+                    .value()
+                    .orElse(Map.of())
+                    .values()
+                    .stream()
+                    .filter(topic -> isFormer(topic, ids))
+                    .map(TopicListing::name)
+                    .toList(),
+            List::isEmpty);
   }
 
   private static boolean isFormer(TopicListing topic, Map<String, Uuid> ids) {
