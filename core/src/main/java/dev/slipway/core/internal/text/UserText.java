@@ -119,7 +119,7 @@ public final class UserText {
           name
               + ": too large (expected: at most "
               + (MAX_BYTES >> 20)
-              + " MiB)\n  fix: pass a file that describes only one cluster");
+              + " MiB)\n  fix: check that this is the right file, and remove what Slipway need not read");
     }
   }
 }
