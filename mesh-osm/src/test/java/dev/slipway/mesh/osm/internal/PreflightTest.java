@@ -71,6 +71,7 @@ class PreflightTest {
   }
 
   @Test
+  @SuppressWarnings("NullAway") // The renderer must read no argument but the mesh.
   void readsNothingWithoutPreflight() {
     OsmRenderer renderer = new OsmRenderer();
 
