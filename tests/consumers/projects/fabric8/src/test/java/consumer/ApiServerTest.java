@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -38,11 +40,22 @@ void appliesAndComparesObjects(Http http) throws Exception {
  KubernetesClient client = API.client();
  StrimziDefinitions.install(client, "1.2.0");
  StrimziTarget target = StrimziTarget.of(client);
- runUntil(() -> target.deploy(spec("strimzi", "2Gi")), () -> !client.genericKubernetesResources("kafka.strimzi.io/v1", "KafkaNodePool").inNamespace("strimzi").list().getItems().isEmpty());
+ runUntil(() -> target.deploy(spec("strimzi", "2Gi")), () -> {
+  confirmPause(client);
+  return !client.genericKubernetesResources("kafka.strimzi.io/v1", "KafkaNodePool").inNamespace("strimzi").list().getItems().isEmpty();
+ });
 
  assertThat(target.diff(spec("strimzi", "3Gi")).explain()).contains("2Gi → 3Gi");
  assertThat(target.read("strimzi", "strimzi").spec().kafka().version()).isEqualTo("4.3.1");
 }
+
+/** Writes the first status in place of an operator. A deployment creates node pools only after it. */
+private static void confirmPause(KubernetesClient client) {
+ var kafka = client.genericKubernetesResources("kafka.strimzi.io/v1", "Kafka").inNamespace("strimzi").withName("strimzi");
+ if (kafka.get() != null) {
+  kafka.subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), """
+   {"status": {"conditions": [{"type": "ReconciliationPaused", "status": "True"}]}}""");
+ }}
 
 private static ClusterSpec spec(String name, String memory) {
  return cluster(name).kraft().kafka(k -> k.brokers(1).version("4.3.1").resources(r -> r.memory(memory))).inNamespace(name).secured().build();
