@@ -2,6 +2,7 @@ package dev.slipway.it.kubernetes;
 
 import dev.slipway.core.target.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -11,7 +12,12 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Keeps replicas that are not in sync from catching up, by the lowest replication throttle. */
+/**
+ * Keeps replicas that are not in sync from catching up, by the lowest replication throttle.
+ *
+ * <p>Only leaders throttle. A follower would also throttle itself while it is in sync, after a new
+ * leader epoch. Then no record is acknowledged, and a restarted broker has nothing to catch up.
+ */
 final class SlowFollowers implements AutoCloseable {
   private final Admin admin;
 
@@ -25,19 +31,11 @@ final class SlowFollowers implements AutoCloseable {
 
   private void set(ConfigResource resource, String what, String value)
       throws ExecutionException, InterruptedException {
-    admin
-        .incrementalAlterConfigs(
-            Map.of(
-                resource,
-                Stream.of("leader", "follower")
-                    .map(
-                        side ->
-                            new AlterConfigOp(
-                                new ConfigEntry(side + ".replication.throttled." + what, value),
-                                AlterConfigOp.OpType.SET))
-                    .toList()))
-        .all()
-        .get();
+    AlterConfigOp change =
+        new AlterConfigOp(
+            new ConfigEntry("leader.replication.throttled." + what, value),
+            AlterConfigOp.OpType.SET);
+    admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
   }
 
   /** Lets the replicas catch up. */
