@@ -25,6 +25,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,25 +55,37 @@ class FaultsClusterTest {
   void reportsMissingImageAndUnboundVolume() {
     ClusterSpec spec =
         cluster("fault-pull")
-            .kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi", "no-such-class")))
+            .kraft(kraft -> kraft.controllers(1).storage(persistent("1Gi", "without-provisioner")))
             .kafka(kafka -> kafka.brokers(1).image("registry.invalid/kafka:none"))
+            .build();
+    StorageClass withoutProvisioner =
+        new StorageClassBuilder()
+            .withNewMetadata()
+            .withName("without-provisioner")
+            .endMetadata()
+            .withProvisioner("example.com/not-installed")
             .build();
 
     real.registerNamespace(spec.name());
-    TimedOut.assertError(
-        target(),
-        spec,
-        FailureCode.NODES_NOT_READY,
-        error -> {
-          error
-              .hasMessageContaining("fault-pull-broker-0")
-              .hasMessageContaining("registry.invalid/kafka:none")
-              .hasMessageContaining("Failed")
-              .hasMessageContaining("fault-pull-controller-0")
-              .hasMessageContaining("no-such-class");
-          assertProgressContains("ImagePull");
-          assertProgressContains("unbound");
-        });
+    real.client().resource(withoutProvisioner).serverSideApply();
+    try {
+      TimedOut.assertError(
+          target(),
+          spec,
+          FailureCode.NODES_NOT_READY,
+          error -> {
+            error
+                .hasMessageContaining("fault-pull-broker-0")
+                .hasMessageContaining("registry.invalid/kafka:none")
+                .hasMessageContaining("Failed")
+                .hasMessageContaining("fault-pull-controller-0")
+                .hasMessageContaining("unbound");
+            assertProgressContains("ImagePull");
+            assertProgressContains("unbound");
+          });
+    } finally {
+      real.client().resource(withoutProvisioner).delete();
+    }
   }
 
   @Test
