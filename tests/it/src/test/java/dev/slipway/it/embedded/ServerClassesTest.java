@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the lists of classes that class-data archives are made of. After a change of servers they
- * are rewritten by {@code mvn verify -pl tests/it -am -Dtest=ServerClassesTest
+ * are rewritten by {@code mvn verify -pl tests/it -am -Dgroups=thorough -Dtest=ServerClassesTest
  * "-Dsurefire.failIfNoSpecifiedTests=false" "-Dclasses.update"}.
  */
 @Tag("thorough")
