@@ -101,6 +101,9 @@ class DurationsTest {
             // Both use ClusterCall, which CallsSimulationTest tests with the longest time.
             "KubernetesTarget.withTimeout",
             "StrimziTarget.withTimeout",
+            // Only KubernetesTarget and StrimziTarget implement these.
+            "ManagedTarget.readyWithin",
+            "ManagedTarget.withTimeout",
             // Called by verify with the rest of its own limit.
             "Access.forbiddenPorts",
             "Access.plaintext",
