@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.planning;
 
+import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.MigrationSpec.Phase;
@@ -34,6 +35,21 @@ final class MigrationChanges {
         true,
         phase.map(MigrationChanges::restarts).orElse(Set.of()),
         phase.map(begun -> risks(begun, changes(begun, spec))).orElse(List.of()));
+  }
+
+  /** Returns the only stage of a migration that was interrupted after its finalization. */
+  static Stage afterFinalization(KraftMigration migration) {
+    return new Stage(
+        any -> migration.result(),
+        removeZooKeeper(migration.deployed())
+            .map(
+                removal ->
+                    new ChangeStep(Step.Kind.MIGRATE, Phase.FINALIZATION.name(), List.of(removal)))
+            .toList(),
+        Map.of(),
+        true,
+        Set.of(),
+        List.of());
   }
 
   private static Set<NodeRole> restarts(Phase phase) {
@@ -79,13 +95,7 @@ final class MigrationChanges {
                   Stream.of(
                       ChangeItem.of(
                           Action.RESTART, Part.CONTROLLERS, ChangeReason.MIGRATION_FINALIZED.of())),
-                  ZooKeeperResizer.number(stage).stream()
-                      .map(
-                          servers ->
-                              ChangeItem.of(
-                                  Action.REMOVE,
-                                  Part.ZOOKEEPER,
-                                  ChangeReason.ZOOKEEPER_UNUSED.of())))
+                  removeZooKeeper(stage))
               .toList();
       case BROKER_ROLLBACK -> restartBrokers(ChangeReason.ZOOKEEPER_MODE.of());
       case CONTROLLER_REMOVAL ->
@@ -97,6 +107,14 @@ final class MigrationChanges {
               ChangeItem.of(
                   Action.RESTART, Part.MIGRATING_BROKERS, ChangeReason.FORMER_SETTINGS.of()));
     };
+  }
+
+  /** Returns the removal of ZooKeeper; empty if Slipway doesn't run it. */
+  private static Stream<ChangeItem> removeZooKeeper(ClusterSpec spec) {
+    return ZooKeeperResizer.number(spec).stream()
+        .map(
+            servers ->
+                ChangeItem.of(Action.REMOVE, Part.ZOOKEEPER, ChangeReason.ZOOKEEPER_UNUSED.of()));
   }
 
   private static List<ChangeItem> restartBrokers(Cause... causes) {

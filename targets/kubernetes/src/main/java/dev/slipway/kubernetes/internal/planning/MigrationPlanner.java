@@ -77,17 +77,17 @@ public final class MigrationPlanner implements StagedChange {
     return migration(facts).stream()
         .flatMap(
             migration ->
-                remaining(migration, facts, completed.flatMap(MigrationSpec::phaseOf)).stream())
-        .map(MigrationChanges::stage)
+                !migration.rollsBack() && isFinalized()
+                    ? Stream.of(MigrationChanges.afterFinalization(migration))
+                    : remaining(migration, facts, completed.flatMap(MigrationSpec::phaseOf))
+                        .stream()
+                        .map(MigrationChanges::stage))
         .toList();
   }
 
   private List<ClusterSpec> remaining(
       KraftMigration migration, KubernetesFacts facts, Optional<Phase> completed) {
     ClusterSpec deployed = migration.deployed();
-    if (!migration.rollsBack() && isFinalized()) {
-      return List.of(migration.result());
-    }
     List<ClusterSpec> stages = new ArrayList<>(migration.stages());
     if (stages.size() > 1
         && completed.equals(MigrationSpec.phaseOf(deployed))
