@@ -6,6 +6,7 @@ import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -16,20 +17,23 @@ import java.util.stream.Stream;
 /**
  * The invariant that a caller makes only the writes that its diff has announced.
  *
- * @param topics the own settings of each topic at the time of the diff
+ * @param settings the own settings of each topic at the time of the diff, and under the empty name
+ *     the dynamic settings of all brokers
+ * @param earlier the writes of the callers before this one
  */
-record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
-  static Announcements of(Changes diff, Simulation simulation) {
-    return new Announcements(diff, topics(simulation));
+record Announcements(Changes diff, Map<String, Map<String, String>> settings, List<Write> earlier) {
+  static Announcements of(Changes diff, Simulation simulation, List<Write> earlier) {
+    return new Announcements(diff, settings(simulation), List.copyOf(earlier));
   }
 
-  private static Map<String, Map<String, String>> topics(Simulation simulation) {
-    Map<String, Map<String, String>> topics = new HashMap<>();
+  private static Map<String, Map<String, String>> settings(Simulation simulation) {
+    Map<String, Map<String, String>> settings = new HashMap<>();
     return simulation.read(
         () -> {
           simulation.kafka.topics.forEach(
-              (name, topic) -> topics.put(name, Map.copyOf(topic.settings)));
-          return topics;
+              (name, topic) -> settings.put(name, Map.copyOf(topic.settings)));
+          settings.put("", Map.copyOf(simulation.kafka.dynamic("")));
+          return settings;
         });
   }
 
@@ -39,10 +43,10 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
     /** The stored plan, annotations and files from which the next call continues this one. */
     PROGRESS(
         write ->
-            write.resource().equals("configmaps")
-                && (write.detail().equals("slipway-notes")
-                    || write.name().endsWith("-slipway")
-                    || write.isOfTakeover())),
+            (write.resource().matches("configmaps|secrets")
+                    && write.detail().equals("slipway-notes"))
+                || (write.resource().equals("configmaps") && write.name().endsWith("-slipway"))
+                || write.isOfTakeover()),
     /** The registrations and votes of nodes that an interrupted deployment has added or removed. */
     MEMBERS(write -> write.request().matches("unregisterBroker|(add|remove)RaftVoter")),
     /** The annotation after which a kubelet updates the mounted Secrets of a pod at once. */
@@ -62,24 +66,25 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
   }
 
   void check(Simulation simulation, Caller caller) {
-    Map<String, Map<String, String>> now = topics(simulation);
+    Map<String, Map<String, String>> now = settings(simulation);
     for (Write write : caller.parts) {
       simulation.require(
           Stream.of(Unlisted.values()).anyMatch(unlisted -> unlisted.matches.test(write))
               || isListed(write)
               || keepsValue(write, now)
               || followsFromStep(write)
-              || followsFromOtherWrite(write, caller),
+              || followsFromOtherWrite(write, caller)
+              || endsReload(write),
           "the diff hasn't announced " + write);
     }
   }
 
-  /** Checks for a setting that a request repeats, or deletes although the topic lacks it. */
+  /** Checks for a setting that a request repeats, or deletes although it is absent. */
   private boolean keepsValue(Write write, Map<String, Map<String, String>> now) {
     return write.request().equals("incrementalAlterConfigs")
-        && write.resource().equals("topic")
+        && (write.resource().equals("topic") || (write.name().isEmpty() && earlier.contains(write)))
         && Objects.equals(
-            topics.getOrDefault(write.name(), Map.of()).get(write.detail()),
+            settings.getOrDefault(write.name(), Map.of()).get(write.detail()),
             now.getOrDefault(write.name(), Map.of()).get(write.detail()));
   }
 
@@ -122,14 +127,16 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
             Step.Kind.UNSECURE,
             Step.Kind.ADOPT);
     return switch (write.resource()) {
-      case "topic" -> write.detail().equals("replicas") && hasStep(Step.Kind.DRAIN);
+      case "topic" ->
+          (write.detail().equals("replicas") && hasStep(Step.Kind.DRAIN))
+              || (write.request().equals("createTopics") && lacks("topics"));
       case "user" -> false;
       case "broker" ->
           write.detail().contains("listener")
               && (isStaged
                   || hasStep(Step.Kind.ADVERTISE)
                   || (write.detail().endsWith("ssl.keystore.location")
-                      && (hasStep(Step.Kind.CREDENTIALS) || lacksCertificates())));
+                      && (hasStep(Step.Kind.CREDENTIALS) || lacks("certificates"))));
       case "cluster" -> write.request().equals("returnToZooKeeper") && hasStep(Step.Kind.MIGRATE);
       case "persistentvolumeclaims" ->
           isStaged
@@ -150,7 +157,7 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
     };
   }
 
-  /** Checks for a write that belongs to another one of the same caller. */
+  /** Checks for a write that belongs to another one of this or an earlier caller. */
   private boolean followsFromOtherWrite(Write write, Caller caller) {
     if (caller.parts.stream().anyMatch(Write::isOfTakeover)) {
       // Each attempt repeats the labels. The diff of the first one compares topics and settings
@@ -160,11 +167,18 @@ record Announcements(Changes diff, Map<String, Map<String, String>> topics) {
     }
     // The files list the members of the quorum.
     return write.resource().equals("configmaps")
-        && caller.parts.stream().anyMatch(Unlisted.MEMBERS.matches);
+        && Stream.concat(earlier.stream(), caller.parts.stream())
+            .anyMatch(Unlisted.MEMBERS.matches);
   }
 
-  private boolean lacksCertificates() {
-    return diff.summary().notCompared().stream().anyMatch(part -> part.contains("certificates"));
+  /** Checks for the path of a key store that an interrupted reload has left on a broker. */
+  private boolean endsReload(Write write) {
+    return write.detail().endsWith("ssl.keystore.location") && earlier.contains(write);
+  }
+
+  /** Checks whether the diff says that it hasn't compared a part. */
+  private boolean lacks(String part) {
+    return diff.summary().notCompared().stream().anyMatch(text -> text.contains(part));
   }
 
   private static boolean names(Change change, Write write) {

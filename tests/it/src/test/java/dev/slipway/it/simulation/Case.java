@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
@@ -98,6 +101,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
     private ClusterSpec goal;
     private boolean isIrreversible;
     private final StringBuilder diffs = new StringBuilder();
+    private final List<Write> earlierWrites = new ArrayList<>();
     private Optional<OtherChange> otherChange = Optional.empty();
     private volatile boolean isOvertaken;
 
@@ -170,7 +174,8 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
           complete();
         }
         simulation.settle();
-        requireEqual(ClusterState.of(simulation).withoutAdditionsTo(start), start);
+        ClusterState end = ClusterState.of(simulation).withoutAdditionsTo(start);
+        requireEqual(end, isIrreversible ? start.withPartitionsOf(end, skippedTopics()) : start);
         requireNoWork();
       } catch (InvalidPlanException | ApplyException refusal) {
         simulation.require(isIrreversible, "the way back is refused: " + refusal);
@@ -179,6 +184,20 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
             isIrreversible && e.code() == FailureCode.KAFKA_REFUSED, "the way back fails: " + e);
       }
       return new End(ClusterState.of(simulation), 0);
+    }
+
+    /** Returns the topics for which the diff warns that they stay different from the goal. */
+    private List<String> skippedTopics() {
+      List<String> places =
+          new Caller(simulation)
+              .target.diff(goal).warnings().stream()
+                  .filter(warning -> warning.code() == ProblemCode.PART_SKIPPED)
+                  .map(Problem::place)
+                  .toList();
+      return goal.kafka().topics().stream()
+          .map(TopicSpec::name)
+          .filter(name -> places.contains("kafka.topics[" + name + "]"))
+          .toList();
     }
 
     private void complete() {
@@ -200,6 +219,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
 
     /** Makes the change as a careful user does, and returns whether it is complete. */
     private boolean change(Caller caller, boolean isBlocked) {
+      simulation.settle();
       Optional<Approval> approval =
           otherChange.isPresent() ? Optional.empty() : Optional.of(Approval.of(simulation, goal));
       isIrreversible |=
@@ -211,7 +231,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
               .map(Approval::diff)
               .orElseGet(() -> otherChange.orElseThrow().diff().apply(new Caller(simulation)));
       diffs.append(diff.explain()).append("\n\n");
-      Announcements announcements = Announcements.of(diff, simulation);
+      Announcements announcements = Announcements.of(diff, simulation, earlierWrites);
       Future<Optional<RuntimeException>> call =
           caller.begin(
               target ->
@@ -230,14 +250,17 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
       }
       approval.ifPresent(Approval::check);
       announcements.check(simulation, caller);
+      earlierWrites.addAll(caller.parts);
       if (failure.isPresent() && !caller.isKilled()) {
         diffs.append(failure.get()).append("\n\n");
         simulation.require(
             (caller.isHit() || isBlocked) && failure.get() instanceof ProvisioningException,
             "the caller fails with " + failure.get());
       }
-      if (failure.isEmpty() && caller.isHit()) {
-        // The lost request may have been the deletion of the Lease.
+      if (failure.isEmpty()
+          && (caller.isHit() || (pair == Pair.TAKEOVER && caller.writes.isEmpty()))) {
+        // The lost request may have been the deletion of the Lease. A takeover that is complete
+        // leaves the Lease of a killed caller to the next deployment.
         simulation.lease().delete();
       }
       simulation.expireLease();

@@ -69,6 +69,17 @@ record ClusterState(
             .toList());
   }
 
+  /** Returns the state in which the named topics have as many partitions as in another state. */
+  ClusterState withPartitionsOf(ClusterState other, List<String> names) {
+    Map<String, Map<String, String>> changed = new TreeMap<>(topics);
+    for (String name : names) {
+      Map<String, String> fields = new TreeMap<>(topics.get(name));
+      fields.put("partitions", other.topics.get(name).get("partitions"));
+      changed.put(name, fields);
+    }
+    return new ClusterState(changed, settings, users, quorum, objects);
+  }
+
   private static Map<String, String> describe(TopicModel topic) {
     Map<String, String> fields = new TreeMap<>(topic.settings);
     fields.put("partitions", Integer.toString(topic.partitions.size()));

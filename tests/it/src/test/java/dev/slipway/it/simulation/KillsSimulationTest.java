@@ -11,7 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Kills the caller of each kind of change at each of its writes. */
+/**
+ * Kills the caller of each kind of change at each of its writes. {@code
+ * "-Dsimulation.kills=MIGRATION.* at 6."} runs only the cases whose names match this regular
+ * expression.
+ */
 @Tag("api-server")
 @Repeat
 class KillsSimulationTest {
@@ -28,6 +32,7 @@ class KillsSimulationTest {
             one ->
                 IntStream.rangeClosed(1, cases.writes(one))
                     .mapToObj(write -> one.with(new Fault(Fault.Kind.KILL, write))))
+        .filter(one -> one.toString().matches(System.getProperty("simulation.kills", ".*")))
         .map(one -> dynamicTest(one.toString(), () -> cases.run(one)));
   }
 }

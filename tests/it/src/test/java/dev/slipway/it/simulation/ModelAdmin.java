@@ -457,6 +457,9 @@ final class ModelAdmin {
       sources.put(ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, broker(resource).file);
       Map<String, String> defaults = new TreeMap<>(KafkaModel.BROKER_DEFAULTS);
       defaults.put(ServerProcess.PROTOCOL, broker(resource).release());
+      // Kafka also lists the settings that have no value.
+      defaults.put("log.retention.ms", null);
+      defaults.put("log.retention.minutes", null);
       sources.put(ConfigEntry.ConfigSource.DEFAULT_CONFIG, defaults);
     }
     Map<String, List<ConfigEntry.ConfigSynonym>> synonyms = new TreeMap<>();

@@ -42,6 +42,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -303,6 +304,7 @@ class ModelContractTest {
             .values()
             .stream()
             .anyMatch(ClusterAdmin.SettingInForce::changed));
+    state.add(listsUnsetSetting(brokers.admin));
     try {
       for (TopicDescription topic :
           new TopicReader(KafkaRequests.of(brokers.admin)).describe(topics.keySet())) {
@@ -317,6 +319,21 @@ class ModelContractTest {
       state.add(e.toString());
     }
     return state;
+  }
+
+  /** Checks whether a broker describes a setting that has no value. */
+  private static boolean listsUnsetSetting(Admin admin) {
+    ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "0");
+    return admin
+        .describeConfigs(List.of(broker))
+        .all()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .join()
+        .values()
+        .stream()
+        .flatMap(config -> config.entries().stream())
+        .anyMatch(entry -> entry.name().equals("log.retention.minutes") && entry.value() == null);
   }
 
   /** Returns a model whose servers have the files of a plan. */

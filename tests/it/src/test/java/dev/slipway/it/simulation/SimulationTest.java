@@ -106,6 +106,22 @@ class SimulationTest {
                 Fault.NONE,
                 Course.TAKEN_BACK),
             new Case(
+                Pair.SECURED_TO_LOAD_BALANCERS,
+                Layout.ZOOKEEPER,
+                Condition.BROKER_LAGS,
+                new Fault(Fault.Kind.KILL, 9),
+                Course.TAKEN_BACK),
+            new Case(
+                Pair.MIGRATION,
+                Layout.ZOOKEEPER,
+                Condition.HEALTHY,
+                new Fault(Fault.Kind.KILL, 64)),
+            new Case(
+                Pair.REMOVED_SETTINGS,
+                Layout.DEDICATED,
+                Condition.HEALTHY,
+                new Fault(Fault.Kind.KILL, 25)),
+            new Case(
                 Pair.TOPICS,
                 Layout.COMBINED,
                 Condition.HEALTHY,
