@@ -39,7 +39,7 @@ final class IsoDurations extends SimpleModule {
     private static String expectation(String text) {
       Matcher usual = USUAL.matcher(text.strip());
       if (!usual.matches()) {
-        return "an ISO 8601 duration of days, hours, minutes and seconds, such as PT30S";
+        return "an ISO 8601 duration of days, hours, minutes and seconds; PT1H30M is 90 minutes";
       }
       long number = Long.parseLong(usual.group(2));
       String unit = usual.group(3);

@@ -31,7 +31,8 @@ public record DataSize(long bytes) {
    * GB}.
    */
   private static final Pattern USUAL =
-      Pattern.compile("(?:-Xm[xs])?(\\d{1,9}) ?([kmgt])i?b?", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          "(?:-Xm[xs])?(\\d{1,9}(?:\\.\\d{1,9})?) ?([kmgt])(i?b?)", Pattern.CASE_INSENSITIVE);
 
   /** Rejects less than one byte. */
   public DataSize {
@@ -72,7 +73,14 @@ public record DataSize(long bytes) {
    */
   private static String example(String text) {
     Matcher usual = USUAL.matcher(text.strip());
-    return usual.matches() ? usual.group(1) + usual.group(2).toUpperCase(Locale.ROOT) + "i" : "2Gi";
+    if (!usual.matches()) {
+      return "2Gi";
+    }
+    String size = usual.group(1) + usual.group(2).toUpperCase(Locale.ROOT);
+    // GB can mean either.
+    return usual.group(3).equalsIgnoreCase("b")
+        ? size + "i, or " + size.replace('K', 'k') + " for powers of 1000"
+        : size + "i";
   }
 
   /** Returns a size in mebibytes (2^20 bytes). */

@@ -45,12 +45,19 @@ public final class InvalidPlanException extends ProvisioningException {
         problems.stream()
             .filter(problem -> problem.severity() == Severity.ERROR)
             .map(Problem::place)
-            .filter(place -> place.startsWith("zookeeper.") || place.startsWith("kraft."))
+            .filter(place -> !inDocument(place).equals(place))
             .distinct()
             .limit(MAX_NAMED)
-            .map(place -> place + " is quorum" + place.substring(place.indexOf('.')))
+            .map(place -> place + " is " + inDocument(place))
             .toList();
     return places.isEmpty() ? "" : "\n  In JSON and YAML, " + String.join(", and ", places) + ".";
+  }
+
+  private static String inDocument(String place) {
+    return place
+        .replaceFirst("^(zookeeper|kraft)\\.", "quorum.")
+        .replace(".exposure.loadBalancerClass", ".exposure.class")
+        .replace(".exposure.machineLabels", ".exposure.on");
   }
 
   private static String counts(List<Problem> problems) {

@@ -45,11 +45,14 @@ class PipelineFilesTest {
     }
   }
 
-  @Test
-  void namesLineOfByteInAnotherEncoding(@TempDir Path folder) throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void namesLineOfByteInAnotherEncoding(String end, @TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("cluster.yaml"), START + "# für", StandardCharsets.ISO_8859_1);
+            folder.resolve("cluster.yaml"),
+            START.replace("\n", end) + "# für",
+            StandardCharsets.ISO_8859_1);
 
     assertThatThrownBy(() -> JSON.read(file))
         .isInstanceOf(UncheckedIOException.class)
@@ -84,6 +87,48 @@ class PipelineFilesTest {
         .hasMessageContaining("an unterminated string");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          resources: {memory: ${MEMORY}}                 ; an unfilled placeholder
+          settings: {num.io.threads: ${env:THREADS}}     ; an unfilled placeholder
+          version: {{ .Values.version }}                 ; an action of a template
+          settings: {{- include "a" . | nindent 6 }}     ; an action of a template
+          image: "{{ include "a" . }}"                   ; an action of a template
+          """)
+  void namesValueOfTemplateThatIsTheCause(String line, String mistake) {
+    String harmless = "    # ${A}, {{ b }} and ${C}\n";
+
+    assertThatThrownBy(() -> JSON.read(START + harmless + "    " + line + "\n" + harmless))
+        .hasMessageStartingWith("line 7: " + mistake);
+  }
+
+  @Test
+  void namesValueOfTemplateInJson() {
+    assertThatThrownBy(() -> JSON.read("{\"a\": \"${A}\",\n\"b\": ${B}}"))
+        .hasMessageStartingWith("line 2: an unfilled placeholder");
+    assertThatThrownBy(() -> JSON.read("{\"a\": \"${A}\",\n\"b\": {{ .Values.b }}}"))
+        .hasMessageStartingWith("line 2: an action of a template");
+    assertThatThrownBy(() -> JSON.read("{\"a\": \"${A}\", \"b\": b}"))
+        .hasMessageContaining("an unknown token");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.5GB | as in 1.5Gi, or 1.5G for powers of 1000)
+          64 kb | as in 64Ki, or 64k for powers of 1000)
+          1.5g  | as in 1.5Gi)
+          """)
+  void advisesSizeOfSameAmount(String written, String advice) {
+    assertThatThrownBy(() -> JSON.read(START + "    resources: {heap: " + written + "}"))
+        .hasMessageEndingWith(advice);
+  }
+
   @Test
   void namesCommaInBraces() {
     assertThatThrownBy(
@@ -108,6 +153,7 @@ class PipelineFilesTest {
           2w    | P14D
           1y    | P365D
           500ms | PT0.5S
+          2h45m | ; PT1H30M is 90 minutes
           """)
   void advisesDurationOfSameLength(String written, String advice) {
     assertThatThrownBy(

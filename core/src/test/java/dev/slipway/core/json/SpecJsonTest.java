@@ -137,7 +137,7 @@ class SpecJsonTest {
           'kafka': {'brokers': 3, 'pod': {'environment': {'TZ': 123456}}}   | $.spec.kafka.pod.environment.TZ           | (hidden) | a string
           'kafka': {'brokers': 3, 'topics': {'a': 1}}   | $.spec.kafka.topics      | an object           | a list
           'kafka': {'brokers': 3, 'topics': [{'name': 'a', 'replicas': 'x'}]} | $.spec.kafka.topics[0].replicas | "x"  | a whole number
-          'kafka': {'brokers': 3, 'resources': {'heap': '2GB'}} | $.spec.kafka.resources.heap | size: '2GB' | a number with Ki, Mi, Gi, Ti, Pi, k, M, G, T or P, as in 2Gi
+          'kafka': {'brokers': 3, 'resources': {'heap': '2GB'}} | $.spec.kafka.resources.heap | size: '2GB' | a number with Ki, Mi, Gi, Ti, Pi, k, M, G, T or P, as in 2Gi, or 2G for powers of 1000
           'kafka': {'brokers': 3, 'resources': {'cpu': true}}   | $.spec.kafka.resources.cpu  | true        | a string
           'kafka': {'brokers': 3, 'storage': {'kind': 'tape'}}  | $.spec.kafka.storage.kind   | "tape"      | one of ephemeral, persistent
           'kafka': {'brokers': 3, 'storage': {}}        | $.spec.kafka.storage.kind | missing            | one of ephemeral, persistent

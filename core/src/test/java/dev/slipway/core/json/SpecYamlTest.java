@@ -243,7 +243,8 @@ class SpecYamlTest {
       pod: !!java.io.File [hunter2]       | line 6, column 10: an unknown tag
       image: !hunter2!a b                 | line 6, column 12: unexpected text
       image: @hunter2                     | line 6, column 12: unexpected text (expected: YAML; a text that begins
-      image: {{ hunter2 }}                | line 6, column 13: a list or an object as the name of a property
+      image: {{ hunter2 }}                | line 6: an action of a template
+      image: {[hunter2]: a}               | line 6, column 13: a list or an object as the name of a property
       image: "hunter2¶    version: 4      | line 6, column 12: an unterminated string
       image: "a\\hunter2"                 | line 6, column 15: an unknown escape sequence
       image: a: hunter2                   | line 6, column 13: an unexpected colon

@@ -49,7 +49,7 @@ class DataSizeTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", " ", "Gi", "-1Gi", "2GB", "2 Gi", "2gi", "1e", "1.Gi", "9999999999999999999"})
+      strings = {"", " ", "Gi", "-1Gi", "2GiB", "2 Gi", "2gi", "1e", "1.Gi", "9999999999999999999"})
   void refusesInvalidSize(String text) {
     assertThatThrownBy(() -> DataSize.of(text))
         .isInstanceOf(IllegalArgumentException.class)

@@ -26,6 +26,10 @@ class PlaceholdersTest {
           kubernetes | num.io.threads           | ${env:${NAME}}      | true
           kubernetes | log.cleanup.policy       | compact,${MORE}     | true
           kubernetes | replica.selector.class   | ${SELECTOR}         | true
+          kubernetes | metric.reporters         | ${REPORTERS}        | true
+          kubernetes | ssl.enabled.protocols    | TLSv1.3,${MORE}     | true
+          kubernetes | metric.reporters         | ${env:REPORTERS}    | false
+          kubernetes | sasl.kerberos.principal.to.local.rules | RULE:[1:$1]s/(?<a>.*)/${a}/ | false
           kubernetes | num.io.threads           | ${strimzienv:A}     | true
           strimzi    | num.io.threads           | ${strimzienv:A}     | false
           kubernetes | num.io.threads           | ${env:THREADS}      | false

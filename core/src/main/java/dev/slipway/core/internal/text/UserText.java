@@ -11,6 +11,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
  * Decodes the files of users: UTF-8, or UTF-16, which Windows PowerShell writes. The text has no
@@ -20,6 +21,7 @@ public final class UserText {
   public static final int MAX_BYTES = 32 << 20;
 
   private static final int CHUNK = 8192;
+  private static final Pattern LINE_BREAK = Pattern.compile("\\r\\n?|\\n");
 
   /** The replacement of malformed bytes. No text has this character. */
   private static final char MALFORMED = '\uFFFF';
@@ -66,7 +68,7 @@ public final class UserText {
 
   /** Returns the number of the line that has a character, from 1. */
   public static int lineAt(CharSequence text, int index) {
-    return 1 + (int) text.chars().limit(index).filter(character -> character == '\n').count();
+    return 1 + (int) LINE_BREAK.matcher(text).region(0, index).results().count();
   }
 
   private static CharSequence decode(String name, InputStream bytes, int size) throws IOException {

@@ -163,6 +163,8 @@ public final class SettingChecks {
             .filter(
                 setting ->
                     setting.type() == SettingType.CLASS
+                        // Rules can refer to a named group of their regular expression.
+                        || (setting.type() == SettingType.LIST && !key.endsWith(".rules"))
                         || key.endsWith(".class")
                         || key.endsWith(".class.name"))
             .isPresent();
