@@ -74,7 +74,7 @@ record ClusterState(
     Map<String, Map<String, String>> changed = new TreeMap<>(topics);
     for (String name : names) {
       Map<String, String> fields = new TreeMap<>(topics.get(name));
-      fields.put("partitions", other.topics.get(name).get("partitions"));
+      fields.put("partitions", other.topics.getOrDefault(name, fields).get("partitions"));
       changed.put(name, fields);
     }
     return new ClusterState(changed, settings, users, quorum, objects);
