@@ -167,13 +167,18 @@ record Announcements(Changes diff, Map<String, Map<String, String>> settings, Li
     }
     // The files list the members of the quorum.
     return write.resource().equals("configmaps")
+        && write.request().equals("PATCH")
+        && write.name().matches(".*-(broker|controller)")
         && Stream.concat(earlier.stream(), caller.parts.stream())
             .anyMatch(Unlisted.MEMBERS.matches);
   }
 
-  /** Checks for the path of a key store that an interrupted reload has left on a broker. */
+  /** Checks for the deletion of a key store's path that an interrupted reload has left. */
   private boolean endsReload(Write write) {
-    return write.detail().endsWith("ssl.keystore.location") && earlier.contains(write);
+    return write.deletesSetting()
+        && write.detail().endsWith("ssl.keystore.location")
+        && earlier.contains(
+            new Write(write.request(), write.resource(), write.name(), write.detail()));
   }
 
   /** Checks whether the diff says that it hasn't compared a part. */

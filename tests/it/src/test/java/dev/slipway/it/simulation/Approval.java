@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 record Approval(Simulation simulation, Changes diff, ClusterState before, int restartsBefore) {
 
   static Approval of(Simulation simulation, ClusterSpec spec) {
-    simulation.settle();
     return new Approval(
         simulation,
         new Caller(simulation).target.diff(spec),

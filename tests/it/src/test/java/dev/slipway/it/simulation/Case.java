@@ -38,9 +38,9 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
   /**
    * The end of a case.
    *
-   * @param writes the number of writes of the first caller
+   * @param writes the writes of the first caller
    */
-  record End(ClusterState state, int writes) {}
+  record End(ClusterState state, List<String> writes) {}
 
   Case(Pair pair, Layout layout, Condition condition, Fault fault) {
     this(pair, layout, condition, fault, Course.FORWARDS);
@@ -160,7 +160,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
       if (expected.isEmpty() && condition == Condition.HEALTHY && pair.hasFormerSpec()) {
         takeBack(start);
       }
-      return new End(end, first.writes.size());
+      return new End(end, List.copyOf(first.writes));
     }
 
     /** Deploys the former specification, which has to restore all but an irreversible change. */
@@ -175,7 +175,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
         }
         simulation.settle();
         ClusterState end = ClusterState.of(simulation).withoutAdditionsTo(start);
-        requireEqual(end, isIrreversible ? start.withPartitionsOf(end, skippedTopics()) : start);
+        requireEqual(end, isIrreversible ? start.withPartitionsOf(skippedTopics()) : start);
         requireNoWork();
       } catch (InvalidPlanException | ApplyException refusal) {
         simulation.require(isIrreversible, "the way back is refused: " + refusal);
@@ -183,20 +183,19 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
         simulation.require(
             isIrreversible && e.code() == FailureCode.KAFKA_REFUSED, "the way back fails: " + e);
       }
-      return new End(ClusterState.of(simulation), 0);
+      return new End(ClusterState.of(simulation), List.of());
     }
 
-    /** Returns the topics for which the diff warns that they stay different from the goal. */
-    private List<String> skippedTopics() {
+    /** Returns the changed topics for which the diff warns that they aren't taken back. */
+    private List<TopicSpec> skippedTopics() {
       List<String> places =
           new Caller(simulation)
               .target.diff(goal).warnings().stream()
                   .filter(warning -> warning.code() == ProblemCode.PART_SKIPPED)
                   .map(Problem::place)
                   .toList();
-      return goal.kafka().topics().stream()
-          .map(TopicSpec::name)
-          .filter(name -> places.contains("kafka.topics[" + name + "]"))
+      return after.kafka().topics().stream()
+          .filter(topic -> places.contains("kafka.topics[" + topic.name() + "]"))
           .toList();
     }
 

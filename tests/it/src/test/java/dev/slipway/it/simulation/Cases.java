@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Generates and runs cases. The end of an undisturbed case is computed once for all others. */
@@ -94,16 +95,32 @@ final class Cases {
             .with(new Fault(Fault.Kind.KILL, 3 + random.nextInt(writes(one) - 2))));
   }
 
-  void run(Case one) {
+  Case.End run(Case one) {
     Case.End expected = end(one.undisturbed());
-    if (!one.equals(one.undisturbed())) {
-      one.run(client.get(), Optional.of(expected.state()));
-    }
+    return one.equals(one.undisturbed())
+        ? expected
+        : one.run(client.get(), Optional.of(expected.state()));
   }
 
   /** Returns the number of writes of a case if nothing disturbs it. */
   int writes(Case one) {
-    return end(one.undisturbed()).writes();
+    return end(one.undisturbed()).writes().size();
+  }
+
+  /** Returns a case whose caller is killed before the first write that begins with a text. */
+  Case killedBeforeFirst(String write, Case one) {
+    return one.with(new Fault(Fault.Kind.KILL, numbers(write, one).min().orElseThrow()));
+  }
+
+  /** Returns a case whose caller is killed after the last write that begins with a text. */
+  Case killedAfterLast(String write, Case one) {
+    return one.with(new Fault(Fault.Kind.KILL, numbers(write, one).max().orElseThrow() + 1));
+  }
+
+  private IntStream numbers(String write, Case one) {
+    List<String> writes = run(one).writes();
+    return IntStream.rangeClosed(1, writes.size())
+        .filter(number -> writes.get(number - 1).startsWith(write));
   }
 
   private Case.End end(Case one) {

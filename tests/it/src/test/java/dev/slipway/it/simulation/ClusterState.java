@@ -1,5 +1,6 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import java.util.List;
 import java.util.Map;
@@ -69,13 +70,13 @@ record ClusterState(
             .toList());
   }
 
-  /** Returns the state in which the named topics have as many partitions as in another state. */
-  ClusterState withPartitionsOf(ClusterState other, List<String> names) {
+  /** Returns the state in which some topics have the partitions of their specifications. */
+  ClusterState withPartitionsOf(List<TopicSpec> specs) {
     Map<String, Map<String, String>> changed = new TreeMap<>(topics);
-    for (String name : names) {
-      Map<String, String> fields = new TreeMap<>(topics.get(name));
-      fields.put("partitions", other.topics.getOrDefault(name, fields).get("partitions"));
-      changed.put(name, fields);
+    for (TopicSpec topic : specs) {
+      Map<String, String> fields = new TreeMap<>(topics.get(topic.name()));
+      fields.put("partitions", Integer.toString(topic.partitions()));
+      changed.put(topic.name(), fields);
     }
     return new ClusterState(changed, settings, users, quorum, objects);
   }

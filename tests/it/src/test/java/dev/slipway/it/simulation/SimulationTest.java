@@ -105,22 +105,22 @@ class SimulationTest {
                 Condition.CONTAINER_RESTARTS,
                 Fault.NONE,
                 Course.TAKEN_BACK),
-            new Case(
-                Pair.SECURED_TO_LOAD_BALANCERS,
-                Layout.ZOOKEEPER,
-                Condition.BROKER_LAGS,
-                new Fault(Fault.Kind.KILL, 9),
-                Course.TAKEN_BACK),
-            new Case(
-                Pair.MIGRATION,
-                Layout.ZOOKEEPER,
-                Condition.HEALTHY,
-                new Fault(Fault.Kind.KILL, 64)),
-            new Case(
-                Pair.REMOVED_SETTINGS,
-                Layout.DEDICATED,
-                Condition.HEALTHY,
-                new Fault(Fault.Kind.KILL, 25)),
+            CASES
+                .killedAfterLast(
+                    "kafka/createPartitions",
+                    new Case(
+                        Pair.SECURED_TO_LOAD_BALANCERS,
+                        Layout.ZOOKEEPER,
+                        Condition.BROKER_LAGS,
+                        Fault.NONE))
+                .with(Course.TAKEN_BACK),
+            // A migration is finalized before it writes to the claims.
+            CASES.killedBeforeFirst(
+                "persistentvolumeclaims/",
+                new Case(Pair.MIGRATION, Layout.ZOOKEEPER, Condition.HEALTHY, Fault.NONE)),
+            CASES.killedAfterLast(
+                "kafka/incrementalAlterConfigs",
+                new Case(Pair.REMOVED_SETTINGS, Layout.DEDICATED, Condition.HEALTHY, Fault.NONE)),
             new Case(
                 Pair.TOPICS,
                 Layout.COMBINED,

@@ -22,8 +22,13 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
  *     user} or {@code cluster}
  * @param name the name of the object; empty if the request creates it, or concerns all brokers
  * @param detail the field manager, or the setting
+ * @param deletesSetting whether the setting is deleted
  */
-record Write(String request, String resource, String name, String detail) {
+record Write(String request, String resource, String name, String detail, boolean deletesSetting) {
+
+  Write(String request, String resource, String name, String detail) {
+    this(request, resource, name, detail, false);
+  }
 
   /** Returns the parts of a call of the admin client. */
   static List<Write> inKafka(String method, Object first) {
@@ -42,8 +47,15 @@ record Write(String request, String resource, String name, String detail) {
       String resource = config.type() == ConfigResource.Type.TOPIC ? "topic" : "broker";
       return ((Collection<?>) ((Map.Entry<?, ?>) item).getValue())
           .stream()
-              .map(change -> ((AlterConfigOp) change).configEntry().name())
-              .map(setting -> new Write(method, resource, config.name(), setting));
+              .map(AlterConfigOp.class::cast)
+              .map(
+                  change ->
+                      new Write(
+                          method,
+                          resource,
+                          config.name(),
+                          change.configEntry().name(),
+                          change.opType() == AlterConfigOp.OpType.DELETE));
     }
     return Stream.of(
         switch (method) {
