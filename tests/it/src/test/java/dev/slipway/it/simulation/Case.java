@@ -38,7 +38,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
   /**
    * The end of a case.
    *
-   * @param writes the writes of the first caller
+   * @param writes the writes of the first caller; empty unless the course is forwards
    */
   record End(ClusterState state, List<String> writes) {}
 

@@ -105,27 +105,35 @@ class SimulationTest {
                 Condition.CONTAINER_RESTARTS,
                 Fault.NONE,
                 Course.TAKEN_BACK),
-            CASES
-                .killedAfterLast(
-                    "kafka/createPartitions",
-                    new Case(
-                        Pair.SECURED_TO_LOAD_BALANCERS,
-                        Layout.ZOOKEEPER,
-                        Condition.BROKER_LAGS,
-                        Fault.NONE))
-                .with(Course.TAKEN_BACK),
-            // A migration is finalized before it writes to the claims.
-            CASES.killedBeforeFirst(
-                "persistentvolumeclaims/",
-                new Case(Pair.MIGRATION, Layout.ZOOKEEPER, Condition.HEALTHY, Fault.NONE)),
-            CASES.killedAfterLast(
-                "kafka/incrementalAlterConfigs",
-                new Case(Pair.REMOVED_SETTINGS, Layout.DEDICATED, Condition.HEALTHY, Fault.NONE)),
             new Case(
                 Pair.TOPICS,
                 Layout.COMBINED,
                 Condition.HEALTHY,
                 new Fault(Fault.Kind.SECOND_CALLER, 1))));
+  }
+
+  @Test
+  void takesBackChangeThatIsKilledAfterNewPartitions() {
+    Case one =
+        new Case(
+            Pair.SECURED_TO_LOAD_BALANCERS, Layout.ZOOKEEPER, Condition.BROKER_LAGS, Fault.NONE);
+
+    CASES.run(CASES.killedAfterLast("kafka/createPartitions", one).with(Course.TAKEN_BACK));
+  }
+
+  @Test
+  void continuesMigrationThatIsKilledAfterFinalization() {
+    Case one = new Case(Pair.MIGRATION, Layout.ZOOKEEPER, Condition.HEALTHY, Fault.NONE);
+
+    // A migration is finalized before it writes to the claims.
+    CASES.run(CASES.killedBeforeFirst("persistentvolumeclaims/", one));
+  }
+
+  @Test
+  void continuesChangeThatIsKilledAfterRemovalOfSettings() {
+    Case one = new Case(Pair.REMOVED_SETTINGS, Layout.DEDICATED, Condition.HEALTHY, Fault.NONE);
+
+    CASES.run(CASES.killedAfterLast("kafka/incrementalAlterConfigs", one));
   }
 
   @TestFactory
