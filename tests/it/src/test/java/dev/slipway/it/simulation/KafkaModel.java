@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,8 +101,25 @@ final class KafkaModel {
   private int leadingServer = -1;
   private int leadingController = -1;
 
+  /** The ids of the brokers that have run, by the names of their pods. */
+  private final Map<String, Integer> brokerIds = new HashMap<>();
+
+  /** The records that brokers have deleted because of their settings. */
+  final List<Expiry> expiries = new ArrayList<>();
+
+  /** The deletion of a record on one broker. */
+  record Expiry(
+      String topic,
+      TopicModel.Partition partition,
+      StoredRecord record,
+      int broker,
+      Cleanup cause) {}
+
   void start(ServerProcess process) {
     running.put(process.pod, process);
+    if (process.isBroker()) {
+      brokerIds.put(process.pod, process.id());
+    }
     laggingVoters.remove(process.pod);
     if (empty.remove(process.pod)) {
       partitions()
@@ -130,6 +149,54 @@ final class KafkaModel {
     if (process != null && process.isBroker()) {
       partitions().forEach(partition -> partition.lose(process.id()));
     }
+  }
+
+  /** Empties the volume of a node that isn't running. */
+  void loseVolume(String pod) {
+    Integer broker = brokerIds.get(pod);
+    if (broker != null) {
+      empty.add(pod);
+      partitions().forEach(partition -> partition.logs.remove(broker));
+    }
+  }
+
+  /** Forgets everything, since the last volume is gone. */
+  void loseMetadata() {
+    Stream.of(topics, dynamic, passwords, iterations, quotas, voterEndpoints, features)
+        .forEach(Map::clear);
+    Stream.of(acls, known, voters, empty).forEach(Set::clear);
+    isLedByKraft = false;
+  }
+
+  /** Lets each running broker delete the records that its effective settings don't keep. */
+  void deleteExpired() {
+    if (partitions().allMatch(partition -> partition.nextOffset == 0)) {
+      return;
+    }
+    for (ServerProcess broker : brokers()) {
+      Map<String, String> ofBroker = settings(broker);
+      topics.forEach(
+          (name, topic) -> {
+            Cleanup cleanup = Cleanup.of(ofBroker, topic.settings);
+            topic.partitions.forEach(one -> deleteExpired(name, one, broker.id(), cleanup));
+          });
+    }
+  }
+
+  private void deleteExpired(
+      String topic, TopicModel.Partition partition, int broker, Cleanup cleanup) {
+    for (StoredRecord record : cleanup.expired(partition.logs.getOrDefault(broker, List.of()))) {
+      expiries.add(new Expiry(topic, partition, record, broker, cleanup));
+      partition.log(broker).remove(record);
+      if (broker == partition.leader) {
+        // Followers adopt the first offset of their leader.
+        partition.inSync.forEach(follower -> partition.log(follower).remove(record));
+      }
+    }
+  }
+
+  ModelAuthorizer authorizer(ServerProcess broker) {
+    return new ModelAuthorizer(acls, settings(broker));
   }
 
   /** Registers brokers, or else lets replicas catch up. Returns whether anything has changed. */
@@ -295,10 +362,11 @@ final class KafkaModel {
   /** Returns the settings that topics inherit from a broker with these settings. */
   static Map<String, String> topicDefaults(Map<String, String> ofBroker) {
     Map<String, String> settings = new TreeMap<>(TOPIC_DEFAULTS);
-    Optional.ofNullable(ofBroker.get("log.retention.hours"))
-        .ifPresent(
-            hours ->
-                settings.put("retention.ms", Long.toString(Long.parseLong(hours) * 3_600_000)));
+    for (TimeUnit unit : List.of(TimeUnit.HOURS, TimeUnit.MINUTES)) {
+      Optional.ofNullable(ofBroker.get("log.retention." + unit.name().toLowerCase(Locale.ROOT)))
+          .map(value -> Math.max(-1, unit.toMillis(Long.parseLong(value))))
+          .ifPresent(millis -> settings.put("retention.ms", millis.toString()));
+    }
     settings.replaceAll(
         (name, value) -> ofBroker.getOrDefault(name, ofBroker.getOrDefault("log." + name, value)));
     return settings;

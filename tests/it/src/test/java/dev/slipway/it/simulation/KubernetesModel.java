@@ -32,7 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -197,7 +196,7 @@ final class KubernetesModel {
   /** Replaces the pod of a broker, whose volume is empty afterwards. */
   void loseVolume(String pod) {
     removePod(pod);
-    kafka.empty.add(pod);
+    kafka.loseVolume(pod);
   }
 
   /** Returns the log of a pod whose server doesn't start. */
@@ -241,6 +240,7 @@ final class KubernetesModel {
             startServers(),
             crashServers(),
             removePods(),
+            deleteVolumes(),
             createPods(),
             collectGarbage())
         .contains(true);
@@ -399,21 +399,42 @@ final class KubernetesModel {
     pods.remove(name);
   }
 
-  /** Removes the finalizers of StatefulSets and claims whose pods have ended. */
+  /** Deletes the claims that are being deleted, with their volumes, once their pods have ended. */
+  private boolean deleteVolumes() {
+    List<PersistentVolumeClaim> unused =
+        claims.values().stream()
+            .filter(
+                claim ->
+                    claim.isMarkedForDeletion()
+                        && pods.keySet().stream().noneMatch(name(claim)::endsWith))
+            .toList();
+    for (PersistentVolumeClaim claim : unused) {
+      removeFinalizers(claim);
+      claims.remove(name(claim));
+      kafka.loseVolume(name(claim).replaceFirst("^data-", ""));
+      if (claims.isEmpty() && kafka.running.isEmpty()) {
+        kafka.loseMetadata();
+      }
+    }
+    return !unused.isEmpty();
+  }
+
+  /** Removes the StatefulSets that are being deleted, once their pods have ended or are orphans. */
   private boolean collectGarbage() {
-    Predicate<HasMetadata> collected =
-        object -> {
-          if (!object.isMarkedForDeletion()
-              || (!orphaning.contains(name(object))
-                  && pods.keySet().stream()
-                      .anyMatch(
-                          pod -> pod.startsWith(name(object)) || name(object).endsWith(pod)))) {
-            return false;
-          }
-          client.resource(object).patch(MERGE, "{\"metadata\":{\"finalizers\":null}}");
-          return true;
-        };
-    return sets.values().removeIf(collected) || claims.values().removeIf(collected);
+    List<StatefulSet> ended =
+        sets.values().stream()
+            .filter(
+                set ->
+                    set.isMarkedForDeletion()
+                        && (orphaning.contains(name(set))
+                            || pods.keySet().stream().noneMatch(pod -> pod.startsWith(name(set)))))
+            .toList();
+    ended.forEach(this::removeFinalizers);
+    return sets.values().removeAll(ended);
+  }
+
+  private void removeFinalizers(HasMetadata object) {
+    client.resource(object).patch(MERGE, "{\"metadata\":{\"finalizers\":null}}");
   }
 
   private boolean startServers() {

@@ -107,6 +107,7 @@ final class Simulation implements AutoCloseable {
   }
 
   private void check() {
+    kafka.deleteExpired();
     invariants.check();
     observer.run();
   }

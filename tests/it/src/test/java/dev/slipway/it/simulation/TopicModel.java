@@ -26,6 +26,28 @@ final class TopicModel {
     /** The brokers in the order in which they have left the replicas in sync. */
     private final List<Integer> left = new ArrayList<>();
 
+    /** The records on the volume of each broker. */
+    final Map<Integer, List<StoredRecord>> logs = new TreeMap<>();
+
+    /** The offset of the next record. */
+    long nextOffset;
+
+    /** Writes a record to the replicas in sync. The partition must have a leader. */
+    StoredRecord append(long timestamp, String key, String value) {
+      StoredRecord record = new StoredRecord(nextOffset++, timestamp, key, value);
+      inSync.forEach(broker -> log(broker).add(record));
+      return record;
+    }
+
+    List<StoredRecord> log(int broker) {
+      return logs.computeIfAbsent(broker, first -> new ArrayList<>());
+    }
+
+    /** Returns the records that a consumer gets. */
+    List<StoredRecord> records() {
+      return List.copyOf(logs.getOrDefault(leader, List.of()));
+    }
+
     /** Checks whether a broker is the last replica in sync, and there are other replicas. */
     boolean dependsOn(int broker) {
       return replicas.size() > 1 && inSync.equals(Set.of(broker));
@@ -54,6 +76,7 @@ final class TopicModel {
       replicas.removeAll(brokers);
       replicas.addAll(0, brokers);
       inSync.retainAll(replicas);
+      logs.keySet().retainAll(replicas);
     }
 
     List<Integer> removing() {
@@ -76,11 +99,17 @@ final class TopicModel {
     boolean catchUp(Set<Integer> brokers) {
       boolean changes = elect(brokers);
       if (leader >= 0) {
-        changes |= inSync.addAll(replicas.stream().filter(brokers::contains).toList());
+        for (int follower : replicas) {
+          if (brokers.contains(follower) && inSync.add(follower)) {
+            logs.put(follower, new ArrayList<>(records()));
+            changes = true;
+          }
+        }
       }
       if (!target.isEmpty() && inSync.containsAll(target)) {
         replicas.retainAll(target);
         inSync.retainAll(target);
+        logs.keySet().retainAll(target);
         target.clear();
         adding.clear();
         leader = inSync.contains(leader) ? leader : replicas.get(0);
