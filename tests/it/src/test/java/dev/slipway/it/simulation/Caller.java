@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -112,6 +113,17 @@ final class Caller {
         TargetOptions.of(client, Timeout.adaptive(limit))
             .simulating(admission -> new ModelNodes(simulation, this, admission), clock);
     this.target = ModelAdmin.create(KubernetesTarget.class, options);
+  }
+
+  /** Returns the options of a target. */
+  static TargetOptions optionsOf(KubernetesTarget target) {
+    try {
+      Field options = KubernetesTarget.class.getDeclaredField("options");
+      options.setAccessible(true);
+      return (TargetOptions) options.get(target);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** The end of a caller's process. */

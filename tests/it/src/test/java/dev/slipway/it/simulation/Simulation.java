@@ -44,7 +44,7 @@ final class Simulation implements AutoCloseable {
   private final List<String> events = new ArrayList<>();
   private final Set<String> violations = new LinkedHashSet<>();
   private final Thread models = new Thread(this::runModels, "simulation");
-  private Invariants invariants;
+  private Optional<Invariants> invariants;
   private Runnable observer = () -> {};
   private volatile Stopwatch sinceRequest = Stopwatch.start();
   private volatile Stopwatch sinceEvent = Stopwatch.start();
@@ -55,7 +55,7 @@ final class Simulation implements AutoCloseable {
     this.client = client;
     this.namespace = namespace;
     this.kubernetes = new KubernetesModel(client, namespace, kafka);
-    this.invariants = new Invariants(this, false, List.of());
+    this.invariants = Optional.of(new Invariants(this, false, List.of()));
   }
 
   static Simulation start(KubernetesClient client) {
@@ -108,7 +108,7 @@ final class Simulation implements AutoCloseable {
 
   private void check() {
     kafka.deleteExpired();
-    invariants.check();
+    invariants.ifPresent(Invariants::check);
     observer.run();
   }
 
@@ -118,7 +118,7 @@ final class Simulation implements AutoCloseable {
         name,
         () -> {
           change.run();
-          invariants.acceptOutages();
+          invariants.ifPresent(Invariants::acceptOutages);
           return true;
         });
   }
@@ -179,16 +179,31 @@ final class Simulation implements AutoCloseable {
   }
 
   synchronized Invariants install(boolean isDeletion, ClusterSpec before, ClusterSpec after) {
-    invariants = new Invariants(this, isDeletion, List.of(before, after));
+    Invariants installed = new Invariants(this, isDeletion, List.of(before, after));
+    invariants = Optional.of(installed);
     events.clear();
-    invariants.acceptOutages();
+    installed.acceptOutages();
     check();
-    return invariants;
+    return installed;
   }
 
   /** Keeps only the invariants that hold while a cluster is deleted with its volumes. */
   synchronized void expectDeletionWithVolumes() {
-    invariants = new Invariants(this, true, List.of());
+    invariants = Optional.of(new Invariants(this, true, List.of()));
+  }
+
+  /** Replaces the invariants of a change, which steps by hand may break, by another check. */
+  synchronized void judgeOnlyBy(Runnable check) {
+    invariants = Optional.empty();
+    observer = check;
+  }
+
+  /** Returns the violations so far, and forgets them. */
+  synchronized List<String> takeViolations() {
+    List<String> taken = List.copyOf(violations);
+    violations.clear();
+    events.clear();
+    return taken;
   }
 
   /** Runs an action after each event, besides the invariants. */

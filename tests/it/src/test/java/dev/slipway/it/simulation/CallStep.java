@@ -1,0 +1,215 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.target.ClusterNode;
+import dev.slipway.it.simulation.WalkCalls.Call;
+import dev.slipway.it.simulation.WalkCalls.Option;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.takeover.Takeover;
+import dev.slipway.kubernetes.internal.takeover.TakeoverState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The steps of a walk that call Slipway. */
+enum CallStep implements Walk.Kind {
+  DEPLOY(20, "deploy"),
+  DEPLOY_APPROVED(10, "deployApproved"),
+  UPDATE(45, "update"),
+  DELETE_TOPICS(3, "deleteTopics"),
+  MAINTAIN(2, "maintain"),
+  RENEW_CERTIFICATES(1, "renewCertificates"),
+  FOLLOW(1, "follow"),
+  REBALANCE(3, "rebalance"),
+  RECOVER_PARTITIONS(2, "recoverPartitions"),
+  STOP_NODE(4, "stop", "kill", "start", "restart"),
+  DELETE(4, "delete"),
+  DELETE_WITH_VOLUMES(1, "deleteWithVolumes"),
+  TAKEOVER(30, "takeOver", "rollBack", "finish"),
+  FOLLOW_ERROR(30),
+  FOLLOW_LOSS_MANUAL(8),
+  FOLLOW_LOCK_OUT_MANUAL(3);
+
+  private final int weight;
+
+  /** The names of the public methods that this step calls. */
+  @SuppressWarnings("ImmutableEnumChecker")
+  final List<String> methods;
+
+  CallStep(int weight, String... methods) {
+    this.weight = weight;
+    this.methods = List.of(methods);
+  }
+
+  @Override
+  public int weight() {
+    return weight;
+  }
+
+  @Override
+  public void run(Walk walk, Dice dice) {
+    WalkCalls calls = walk.calls;
+    String namespace = walk.simulation.namespace;
+    switch (this) {
+      case DEPLOY -> calls.run(withOptions(calls.deploy(Edit.some(dice)), dice), dice);
+      case DEPLOY_APPROVED ->
+          calls.run(withOptions(calls.deployApproved(Edit.some(dice)), dice), dice);
+      case UPDATE ->
+          calls.run(
+              withOptions(calls.update(Edit.some(dice)), dice).with(List.of(), risks(dice)), dice);
+      case DELETE_TOPICS -> deleteTopic(walk, dice.topic(), dice);
+      case MAINTAIN ->
+          calls.run(
+              Call.of("maintain()", target -> target.maintain(Layout.CLUSTER, namespace)), dice);
+      case RENEW_CERTIFICATES ->
+          calls.run(
+              attached(walk, "renewCertificates()", KubernetesDeployment::renewCertificates), dice);
+      case FOLLOW -> calls.run(attached(walk, "follow()", KubernetesDeployment::follow), dice);
+      case REBALANCE ->
+          calls.run(
+              withOptions(attached(walk, "rebalance()", KubernetesDeployment::rebalance), dice),
+              dice);
+      case RECOVER_PARTITIONS ->
+          calls.run(
+              attached(walk, "recoverPartitions()", KubernetesDeployment::recoverPartitions), dice);
+      case STOP_NODE -> stopNode(walk, dice);
+      case DELETE -> {
+        calls.run(attached(walk, "delete()", KubernetesDeployment::delete), dice);
+        calls.run(calls.deploy(dice.chance(60) ? Edit.NONE : Edit.some(dice)), dice);
+      }
+      case DELETE_WITH_VOLUMES -> {
+        deleteWithVolumes(walk);
+        calls.run(calls.deploy(Edit.NONE), dice);
+      }
+      case TAKEOVER -> walk.foreign.ifPresent(release -> takeOver(walk, release, dice));
+      case FOLLOW_ERROR ->
+          calls
+              .lastFailure()
+              .flatMap(failure -> Advice.of(walk, failure))
+              .ifPresent(
+                  call -> {
+                    walk.note("as the last error advises:");
+                    calls.run(call, dice);
+                  });
+      case FOLLOW_LOSS_MANUAL -> calls.run(Advice.afterLoss(walk), dice);
+      case FOLLOW_LOCK_OUT_MANUAL -> {
+        String user = dice.user();
+        if (KafkaToolStep.lockOut(walk, user)) {
+          calls.run(calls.update(Edit.withoutUser(user)), dice);
+        }
+      }
+    }
+  }
+
+  private static Call withOptions(Call call, Dice dice) {
+    return call.with(
+        Stream.of(Option.values())
+            .filter(option -> dice.chance(option == Option.HOLD ? 50 : 15))
+            .toList(),
+        List.of());
+  }
+
+  private static List<Risk.Kind> risks(Dice dice) {
+    return Stream.of(Risk.Kind.values())
+        .filter(kind -> dice.chance(kind == Risk.Kind.WEAKENS_SECURITY ? 15 : 50))
+        .toList();
+  }
+
+  /** Returns a call of the deployment of the running cluster. */
+  static Call attached(Walk walk, String text, Consumer<KubernetesDeployment> work) {
+    return Call.of(
+        text,
+        target -> {
+          try (KubernetesDeployment kafka =
+              target.attach(Layout.CLUSTER, walk.simulation.namespace)) {
+            work.accept(kafka);
+          }
+        });
+  }
+
+  private static void deleteTopic(Walk walk, String topic, Dice dice) {
+    walk.calls.run(
+        Call.of(
+            "deleteTopics: " + topic,
+            target -> {
+              walk.tell(
+                  () -> {
+                    walk.records.giveUp(topic::equals);
+                    walk.irreversible.requestDeletion(("topic " + topic)::equals);
+                  });
+              target.deleteTopics(Layout.CLUSTER, walk.simulation.namespace, List.of(topic));
+            }),
+        dice);
+  }
+
+  private static boolean deleteWithVolumes(Walk walk) {
+    return walk.calls.run(
+        attached(
+            walk,
+            "deleteWithVolumes()",
+            kafka -> {
+              walk.tell(
+                  () -> {
+                    walk.records.giveUp(topic -> true);
+                    walk.access.lift(denial -> true);
+                    walk.irreversible.requestDeletion(name -> true);
+                  });
+              kafka.deleteWithVolumes();
+            }));
+  }
+
+  private static void stopNode(Walk walk, Dice dice) {
+    int broker = dice.broker();
+    String way = dice.of("restart()", "restart()", "kill() and start()", "stop()");
+    walk.calls.run(
+        attached(
+            walk,
+            way + " of broker " + broker,
+            kafka -> {
+              ClusterNode node = kafka.broker(broker);
+              switch (way) {
+                case "restart()" -> node.restart();
+                case "stop()" -> node.stop();
+                default -> {
+                  node.kill();
+                  node.start();
+                }
+              }
+            }),
+        dice);
+  }
+
+  /** Takes the next step of a takeover, or rolls it back. */
+  private static void takeOver(Walk walk, ForeignRelease release, Dice dice) {
+    Simulation simulation = walk.simulation;
+    Optional<TakeoverState> state =
+        TakeoverState.read(
+            TargetContext.of(new Caller(simulation).options), simulation.namespace, Layout.CLUSTER);
+    TakeoverState.Phase phase =
+        state.map(TakeoverState::phase).orElse(TakeoverState.Phase.REPLACING);
+    Function<KubernetesTarget, Takeover> takeover =
+        target ->
+            state
+                .map(begun -> Takeover.of(Caller.optionsOf(target), begun))
+                .orElseGet(() -> Takeover.of(Caller.optionsOf(target), release.foreign()));
+    if (phase == TakeoverState.Phase.ROLLING_BACK || (state.isPresent() && dice.chance(20))) {
+      walk.calls.run(Call.of("rollBack()", target -> takeover.apply(target).rollBack()), dice);
+    } else if (phase == TakeoverState.Phase.REPLACING) {
+      walk.calls.run(
+          Call.of("takeOver()", target -> takeover.apply(target).run(release.spec())), dice);
+    } else {
+      walk.calls.run(
+          Call.of(
+              "finish()",
+              target -> {
+                takeover.apply(target).finish(writer -> true);
+                walk.foreign = Optional.empty();
+              }),
+          dice);
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.slipway.it.simulation;
+
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/** The random choices of one step of a walk. Few names and values make steps meet each other. */
+final class Dice {
+
+  static final long DAY = Duration.ofDays(1).toMillis();
+
+  private final SplittableRandom random;
+
+  Dice(long seed) {
+    random = new SplittableRandom(seed);
+  }
+
+  @SafeVarargs
+  final <T> T of(T... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+
+  int below(int limit) {
+    return random.nextInt(limit);
+  }
+
+  boolean chance(int percent) {
+    return below(100) < percent;
+  }
+
+  /** Returns the index of one of the weights. */
+  int weighted(int... weights) {
+    int rest = below(IntStream.of(weights).sum());
+    int index = 0;
+    while (rest >= weights[index]) {
+      rest -= weights[index++];
+    }
+    return index;
+  }
+
+  long seed() {
+    return random.nextLong();
+  }
+
+  String topic() {
+    return of("orders", "orders", "audit", "clicks");
+  }
+
+  String user() {
+    return of("billing", "billing", "reports", "shipping");
+  }
+
+  int broker() {
+    return below(3);
+  }
+
+  String pod() {
+    return Layout.CLUSTER + "-broker-" + broker();
+  }
+
+  /** Returns the name of a topic's setting that decides which records it keeps. */
+  String setting() {
+    return RecordJudge.SETTINGS.get(weighted(7, 1, 2));
+  }
+
+  String value(String setting) {
+    return switch (setting) {
+      case "retention.ms" -> Long.toString(of(DAY, 7 * DAY, 30 * DAY, 90 * DAY, -1L));
+      case "retention.bytes" -> of("2000", "1000000", "-1");
+      default -> of("delete", "delete", "compact", "compact,delete");
+    };
+  }
+}

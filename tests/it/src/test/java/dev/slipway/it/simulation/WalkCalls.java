@@ -1,0 +1,349 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.model.ZooKeeperSpec;
+import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Summary;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the calls of a walk, kills or disturbs some, and tells the judges what each asks for. */
+final class WalkCalls {
+
+  /** The time limit of a call while a node is down. It affects no verdict. */
+  private static final Duration SHORT_LIMIT = Duration.ofSeconds(1);
+
+  /** The time without a write after which a call is killed. It affects no verdict. */
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
+
+  private final Walk walk;
+  private final Simulation simulation;
+  private ClusterSpec stored;
+  private Optional<Failure> lastFailure = Optional.empty();
+
+  WalkCalls(Walk walk, ClusterSpec spec) {
+    this.walk = walk;
+    this.simulation = walk.simulation;
+    this.stored = spec;
+  }
+
+  /** The options of a target. */
+  enum Option {
+    HOLD,
+    FORCE,
+    DELETE_EMPTIED_VOLUMES,
+    THROTTLE
+  }
+
+  /**
+   * A call that can be repeated.
+   *
+   * @param isDeployment whether it is {@code deploy}
+   */
+  record Call(
+      String text,
+      Set<Option> options,
+      Set<Risk.Kind> risks,
+      boolean isDeployment,
+      BiConsumer<Call, KubernetesTarget> work) {
+
+    static Call of(String text, Consumer<KubernetesTarget> work) {
+      return new Call(text, Set.of(), Set.of(), false, (call, target) -> work.accept(target));
+    }
+
+    Call with(Collection<Option> moreOptions, Collection<Risk.Kind> moreRisks) {
+      return new Call(
+          text, union(options, moreOptions), union(risks, moreRisks), isDeployment, work);
+    }
+
+    private static <T> Set<T> union(Collection<T> some, Collection<T> others) {
+      return Stream.concat(some.stream(), others.stream())
+          .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public String toString() {
+      return text
+          + (risks.isEmpty() ? "" : " accepting " + risks)
+          + (options.isEmpty() ? "" : " with " + options);
+    }
+  }
+
+  /** A call that has failed, with the message that its caller has got. */
+  record Failure(Call call, String message) {}
+
+  /** Returns the specification that is stored, or that was stored last. */
+  ClusterSpec stored() {
+    return stored;
+  }
+
+  Optional<Failure> lastFailure() {
+    return lastFailure;
+  }
+
+  /** Returns a deployment of the changed specification, whose caller wants any finalization. */
+  Call deploy(Edit edit) {
+    ClusterSpec spec = edit.function().apply(stored);
+    return new Call(
+        "deploy: " + edit.text(),
+        Set.of(),
+        Set.of(),
+        true,
+        (call, target) -> {
+          request(call, spec, true, setting -> false);
+          target.deploy(spec).close();
+        });
+  }
+
+  /** Returns a deployment of the stored specification, whose caller only wants a repair. */
+  Call repair(String text) {
+    return new Call(
+        text,
+        Set.of(),
+        Set.of(),
+        true,
+        (call, target) -> {
+          request(call, stored, false, setting -> false);
+          target.deploy(stored).close();
+        });
+  }
+
+  /** Returns a deployment whose caller has read the risks of its diff, and approves them. */
+  Call deployApproved(Edit edit) {
+    ClusterSpec spec = edit.function().apply(stored);
+    return new Call(
+        "diff and deployApproved: " + edit.text(),
+        Set.of(),
+        Set.of(),
+        false,
+        (call, target) -> {
+          Summary summary = target.diff(spec).summary();
+          Predicate<String> hasRead =
+              words ->
+                  summary.risks().stream()
+                      .anyMatch(risk -> risk.description().matches("(?s).*" + words + ".*"));
+          request(
+              call,
+              spec,
+              true,
+              setting ->
+                  hasRead.test(
+                      setting.topic().isEmpty()
+                          ? "log\\." + setting.name().replace(".ms", "")
+                          : setting.topic() + " " + setting.name()));
+          walk.tell(
+              () ->
+                  walk.access.accept(
+                      principal ->
+                          hasRead.test(Pattern.quote(principal.replace("User:", "") + " (deny"))));
+          target.deployApproved(spec, summary.approval()).close();
+        });
+  }
+
+  Call update(Edit edit) {
+    return new Call(
+        "update: " + edit.text(),
+        Set.of(),
+        Set.of(),
+        false,
+        (call, target) ->
+            target.update(
+                Layout.CLUSTER,
+                simulation.namespace,
+                current -> {
+                  ClusterSpec next = edit.function().apply(current);
+                  request(
+                      call,
+                      next,
+                      call.risks().contains(Risk.Kind.IRREVERSIBLE) && upgrades(current, next),
+                      setting -> false);
+                  if (call.risks().contains(Risk.Kind.WEAKENS_SECURITY)) {
+                    walk.tell(
+                        () ->
+                            walk.access.accept(
+                                principal ->
+                                    user(next, principal)
+                                        .filter(
+                                            one ->
+                                                !user(current, principal).equals(Optional.of(one)))
+                                        .isPresent()));
+                  }
+                  return next;
+                },
+                call.risks().toArray(Risk.Kind[]::new)));
+  }
+
+  private static boolean upgrades(ClusterSpec current, ClusterSpec next) {
+    return BrokerProtocol.of(next.kafka())
+                .orElseThrow()
+                .compareTo(BrokerProtocol.of(current.kafka()).orElseThrow())
+            > 0
+        || next.quorum().getClass() != current.quorum().getClass();
+  }
+
+  private static Optional<UserSpec> user(ClusterSpec spec, String principal) {
+    return spec.security().stream()
+        .flatMap(security -> security.users().stream())
+        .filter(user -> principal.equals("User:" + user.name()))
+        .findFirst();
+  }
+
+  private void request(
+      Call call, ClusterSpec spec, boolean finalizes, Predicate<RecordJudge.Setting> isApproved) {
+    walk.tell(
+        () -> {
+          walk.records.request(spec, isApproved);
+          walk.irreversible.request(spec);
+          if (finalizes && !call.options().contains(Option.HOLD)) {
+            walk.irreversible.requestFinalization(spec);
+          }
+          if (spec.security().isEmpty()) {
+            walk.access.lift(denial -> true);
+          }
+          walk.irreversible.requestDeletion(
+              name ->
+                  (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
+                          && name.equals("volume data-shop-broker-" + spec.kafka().brokers()))
+                      || (spec.quorum() instanceof ZooKeeperSpec
+                          && name.startsWith("volume data-shop-controller-")));
+        });
+  }
+
+  /** Runs a call. It may be killed, and somebody may use a tool of Kafka while it runs. */
+  void run(Call call, Dice dice) {
+    Fault fault =
+        switch (dice.weighted(70, 22, 4, 4)) {
+          case 0 -> Fault.NONE;
+          case 1 -> new Fault(Fault.Kind.KILL, 2 + dice.below(dice.of(6, 15, 40)));
+          case 2 -> new Fault(Fault.Kind.LOST_REQUEST, 2 + dice.below(15));
+          default -> new Fault(Fault.Kind.LOST_RESPONSE, 2 + dice.below(15));
+        };
+    Caller caller = new Caller(simulation, fault, first -> {});
+    if (dice.chance(15)) {
+      KafkaToolStep tool =
+          dice.of(
+              KafkaToolStep.CONFIGURE_TOPIC, KafkaToolStep.CONFIGURE_BROKERS, KafkaToolStep.DENY);
+      Dice own = new Dice(dice.seed());
+      caller.before(
+          dice.of("configmaps/shop-slipway", "configmaps/shop-broker", "pods/shop-broker-1"),
+          () ->
+              walk.tell(
+                  () -> {
+                    if (!caller.isKilled()) {
+                      walk.note("  while the call runs:");
+                      tool.run(walk, own);
+                      walk.produce();
+                    }
+                  }));
+    }
+    run(call, caller);
+  }
+
+  /** Runs a call that nothing disturbs, and returns whether it has succeeded. */
+  boolean run(Call call) {
+    return run(call, new Caller(simulation));
+  }
+
+  private boolean run(Call call, Caller caller) {
+    walk.note(call.toString());
+    boolean isDegraded = simulation.read(() -> !simulation.kubernetes.pending.isEmpty());
+    simulation.change("a call begins", () -> {});
+    Future<Optional<RuntimeException>> running =
+        caller.begin(
+            target ->
+                call.work()
+                    .accept(
+                        call,
+                        configured(
+                            isDegraded ? target.readyWithin(SHORT_LIMIT) : target,
+                            call.options())));
+    Deadline.never()
+        .until(
+            Duration.ofMillis(2),
+            () -> running.isDone() || caller.isKilled() || simulation.isIdleFor(MAX_SILENCE));
+    Optional<RuntimeException> failure = end(caller, running);
+    simulation.expireLease();
+    simulation.settle();
+    failure.ifPresent(
+        e -> {
+          walk.note(
+              "  "
+                  + (caller.isKilled()
+                      ? "killed after " + caller.writes.size() + " writes"
+                      : String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+          simulation.require(
+              caller.isKilled()
+                  || e instanceof ProvisioningException
+                  || e instanceof IllegalArgumentException
+                  || e instanceof IllegalStateException,
+              "a call fails with " + e);
+        });
+    lastFailure =
+        failure.map(
+            e ->
+                new Failure(
+                    call,
+                    caller.isKilled() ? "fix: repeat the call" : String.valueOf(e.getMessage())));
+    stored =
+        DeployedSpec.read(
+                TargetContext.of(new Caller(simulation).options),
+                Layout.CLUSTER,
+                simulation.namespace)
+            .orElse(stored);
+    walk.tell(
+        () -> {
+          walk.records.end(stored, failure.isEmpty());
+          walk.access.end();
+          walk.irreversible.requestDeletion(name -> false);
+        });
+    return failure.isEmpty();
+  }
+
+  /** Returns the failure of a call, and kills a call that still runs. */
+  private Optional<RuntimeException> end(
+      Caller caller, Future<Optional<RuntimeException>> running) {
+    if (!running.isDone() || caller.isKilled()) {
+      simulation.change("the caller is killed", caller::kill);
+      running.cancel(true);
+      return Optional.of(new Caller.Killed());
+    }
+    try {
+      return running.get();
+    } catch (ExecutionException | InterruptedException e) {
+      throw new IllegalStateException(String.valueOf(e.getCause()), e);
+    }
+  }
+
+  private static KubernetesTarget configured(KubernetesTarget plain, Set<Option> options) {
+    KubernetesTarget target = plain;
+    for (Option option : options) {
+      target =
+          switch (option) {
+            case HOLD -> target.holdBeforeFinalizing();
+            case FORCE -> target.forceConflicts();
+            case DELETE_EMPTIED_VOLUMES -> target.deleteEmptiedVolumes();
+            case THROTTLE -> target.throttleReplication(DataSize.of("1Mi"));
+          };
+    }
+    return target;
+  }
+}
