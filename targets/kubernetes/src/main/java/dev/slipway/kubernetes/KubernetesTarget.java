@@ -26,7 +26,6 @@ import dev.slipway.kubernetes.internal.engine.Maintenance;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
-import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -585,7 +584,8 @@ public final class KubernetesTarget
   @Override
   @CheckReturnValue
   public Changes diff(ClusterSpec spec) {
-    return ClusterCall.read(context(spec), target -> Review.diff(spec, target)).toChanges();
+    return ClusterCall.read(context(spec), target -> ClusterDeployer.diff(spec, target))
+        .toChanges();
   }
 
   /**

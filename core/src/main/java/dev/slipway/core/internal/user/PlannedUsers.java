@@ -19,6 +19,31 @@ public final class PlannedUsers {
         .orElseGet(() -> UserPlan.of(plan.spec(), plan.listeners()));
   }
 
+  /** Returns the ACLs as Kafka stores them, with principals in place of the names of users. */
+  public static Set<AclPlan> aclsInKafka(ClusterPlan plan) {
+    Set<AclPlan> acls = new HashSet<>();
+    plan.spec()
+        .security()
+        .ifPresent(
+            security -> {
+              acls.addAll(SharedPermissions.acls(security));
+              for (UserPlan user : of(plan)) {
+                for (AclPlan acl : user.acls()) {
+                  acls.add(
+                      new AclPlan(
+                          user.principal(),
+                          acl.resource(),
+                          acl.name(),
+                          acl.isPrefix(),
+                          acl.operation(),
+                          acl.isDenied(),
+                          acl.host()));
+                }
+              }
+            });
+    return acls;
+  }
+
   /** Returns the ACLs of single users and those of all users; none without {@code secured(...)}. */
   public static Set<AclPlan> acls(ClusterPlan plan) {
     Set<AclPlan> acls = new HashSet<>();

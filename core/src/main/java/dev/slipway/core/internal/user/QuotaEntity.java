@@ -20,6 +20,7 @@ public record QuotaEntity(Map<String, String> names) {
   public static final String USER = "user";
   public static final String CLIENT_ID = "client-id";
   public static final String IP = "ip";
+  private static final String WORD = "quota=";
 
   /** Copies the map. */
   public QuotaEntity {
@@ -56,7 +57,12 @@ public record QuotaEntity(Map<String, String> names) {
    * name.
    */
   public String word() {
-    return "quota=" + UUID.nameUUIDFromBytes(toString().getBytes(StandardCharsets.UTF_8));
+    return WORD + UUID.nameUUIDFromBytes(toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Checks whether a stored principal is the {@link #word()} of an entity. */
+  public static boolean isWord(String principal) {
+    return principal.startsWith(WORD);
   }
 
   @Override

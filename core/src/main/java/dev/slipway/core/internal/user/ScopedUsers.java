@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.user;
 
+import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.probe.UserUpdate;
@@ -11,13 +12,20 @@ import java.util.function.Predicate;
  * The users of a plan, of which only some principals are compared and changed. The ACLs, passwords
  * and quotas of all others stay as they are.
  *
- * @param principals the names in Kafka, without {@code User:}
+ * @param isInScope checks a name in Kafka, without {@code User:}
+ * @param keeps checks whether an ACL in the scope stays although the plan lacks it
  */
-public record ScopedUsers(UserUpdate all, Set<String> principals) implements UserUpdate {
+public record ScopedUsers(UserUpdate all, Predicate<String> isInScope, Predicate<AclPlan> keeps)
+    implements UserUpdate {
 
   /** Returns the test for the principals that an update compares and changes. */
   public static Predicate<String> scopeOf(UserUpdate update) {
-    return update instanceof ScopedUsers some ? some.principals::contains : principal -> true;
+    return update instanceof ScopedUsers some ? some.isInScope : principal -> true;
+  }
+
+  /** Checks whether an update leaves an ACL that its plan lacks. */
+  public static boolean keeps(UserUpdate update, AclPlan acl) {
+    return update instanceof ScopedUsers some && some.keeps.test(acl);
   }
 
   @Override

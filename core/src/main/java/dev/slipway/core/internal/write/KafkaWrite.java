@@ -8,8 +8,15 @@ import java.util.List;
  *
  * @param deltas the values that it changes. The former value of a setting, or the former number of
  *     partitions or replicas, is the one that the client has read last; empty if it has read none.
+ * @param effective the values that apply before and after it, for each of its retentions and
+ *     cleanup policies
  */
-public record KafkaWrite(Kind kind, List<Delta> deltas) {
+public record KafkaWrite(Kind kind, List<Delta> deltas, List<Delta> effective) {
+
+  /** Creates a request whose effective changes aren't known. */
+  public KafkaWrite(Kind kind, List<Delta> deltas) {
+    this(kind, deltas, List.of());
+  }
 
   /** The kinds of requests. */
   public enum Kind {

@@ -2,6 +2,7 @@ package dev.slipway.it.simulation;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.UserSpec;
@@ -33,7 +34,7 @@ final class WalkCalls {
   private static final Duration SHORT_LIMIT = Duration.ofSeconds(1);
 
   /** The time without a write after which a call is killed. It affects no verdict. */
-  private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
+  private static final Timeout MAX_SILENCE = Timeout.adaptive(Duration.ofSeconds(3));
 
   private final Walk walk;
   private final Simulation simulation;
@@ -279,7 +280,10 @@ final class WalkCalls {
     Deadline.never()
         .until(
             Duration.ofMillis(2),
-            () -> running.isDone() || caller.isKilled() || simulation.isIdleFor(MAX_SILENCE));
+            () ->
+                running.isDone()
+                    || caller.isKilled()
+                    || simulation.isIdleFor(MAX_SILENCE.atPresentLoad()));
     Optional<RuntimeException> failure = end(caller, running);
     simulation.expireLease();
     simulation.settle();
@@ -322,6 +326,9 @@ final class WalkCalls {
   private Optional<RuntimeException> end(
       Caller caller, Future<Optional<RuntimeException>> running) {
     if (!running.isDone() || caller.isKilled()) {
+      if (!caller.isKilled()) {
+        walk.note("  it waits");
+      }
       simulation.change("the caller is killed", caller::kill);
       running.cancel(true);
       return Optional.of(new Caller.Killed());

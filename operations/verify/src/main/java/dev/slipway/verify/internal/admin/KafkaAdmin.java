@@ -19,6 +19,7 @@ import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.verify.internal.existing.KafkaReleases;
+import dev.slipway.verify.internal.request.BrokerSettings;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
@@ -30,17 +31,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -173,47 +171,13 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   @Override
   public Map<Integer, Map<String, SettingInForce>> settings(
       Collection<String> keys, Collection<Integer> brokers) {
-    List<ConfigResource> resources = brokers.stream().map(KafkaAdmin::resource).toList();
-    Map<Integer, Map<String, SettingInForce>> found = new TreeMap<>();
-    kafka
-        .await(
-            kafka
-                .admin()
-                .describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true))
-                .all())
-        .forEach(
-            (resource, config) ->
-                found.put(
-                    Integer.parseInt(resource.name()),
-                    keys.stream()
-                        .flatMap(key -> Stream.ofNullable(config.get(key)))
-                        .filter(entry -> entry.value() != null || inFile(entry).isPresent())
-                        .collect(Collectors.toMap(ConfigEntry::name, KafkaAdmin::inForce))));
-    return found;
-  }
-
-  private static SettingInForce inForce(ConfigEntry entry) {
-    // A dynamic value of a synonym can leave a setting of the file without a value.
-    return new SettingInForce(
-        Optional.ofNullable(entry.value()).or(() -> inFile(entry)).orElseThrow(),
-        isOfOneBroker(entry),
-        inFile(entry));
-  }
-
-  private static Optional<String> inFile(ConfigEntry entry) {
-    return entry.synonyms().stream()
-        // Other synonyms are settings with a different name that also affect this one.
-        .filter(other -> other.name().equals(entry.name()))
-        .filter(other -> other.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG)
-        .map(ConfigEntry.ConfigSynonym::value)
-        .filter(Objects::nonNull)
-        .findFirst();
+    return new BrokerSettings(kafka).read(keys, brokers);
   }
 
   @Override
   public void change(int broker, Map<String, Optional<String>> settings, Duration timeout) {
     within(timeout)
-        .configure(resource(broker), settings)
+        .configure(BrokerSettings.resource(broker), settings)
         .get("settings of broker " + broker + " can't be changed");
   }
 
@@ -231,7 +195,7 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
         .await(
             kafka
                 .admin()
-                .describeConfigs(brokers.stream().map(KafkaAdmin::resource).toList())
+                .describeConfigs(brokers.stream().map(BrokerSettings::resource).toList())
                 .all())
         .forEach((broker, config) -> refused.addAll(deleteOwnSettings(broker, config, timeout)));
     return refused;
@@ -246,7 +210,7 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   private List<String> deleteOwnSettings(ConfigResource broker, Config config, Duration timeout) {
     Map<String, Map<String, Optional<String>>> own = new TreeMap<>();
     config.entries().stream()
-        .filter(KafkaAdmin::isOfOneBroker)
+        .filter(BrokerSettings::isOfOneBroker)
         .map(ConfigEntry::name)
         .forEach(
             name ->
@@ -268,10 +232,6 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
       }
     }
     return refused;
-  }
-
-  private static boolean isOfOneBroker(ConfigEntry entry) {
-    return entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG;
   }
 
   @Override
@@ -420,10 +380,6 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   /** Moves replicas like {@link ReplicaAdmin#place}, but doesn't wait for the moves of others. */
   public void placeOnly(List<PartitionReplicas> partitions, Duration limit) {
     replicas.place(partitions, Set.of(), limit, left -> {});
-  }
-
-  private static ConfigResource resource(int broker) {
-    return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
   }
 
   @Override

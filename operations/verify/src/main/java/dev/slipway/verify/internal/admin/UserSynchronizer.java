@@ -143,8 +143,12 @@ final class UserSynchronizer {
 
   private Set<AclBinding> managedAcls() {
     return kafka.await(kafka.admin().describeAcls(AclBindingFilter.ANY).values()).stream()
-        .filter(acl -> isManaged(acl.entry().principal()))
+        .filter(acl -> isManaged(acl.entry().principal()) && !isKept(acl))
         .collect(Collectors.toSet());
+  }
+
+  private boolean isKept(AclBinding acl) {
+    return !acls.contains(acl) && ScopedUsers.keeps(update, AclPlans.of(acl));
   }
 
   private void replaceAcls(Set<AclBinding> existing) {
@@ -202,6 +206,7 @@ final class UserSynchronizer {
         .stream()
         .filter(acl -> isManaged(acl.principal()))
         .map(UserSynchronizer::binding)
+        .filter(acl -> !isKept(acl))
         .collect(Collectors.toSet());
   }
 

@@ -1,13 +1,18 @@
 package dev.slipway.verify.internal.request;
 
 import dev.slipway.core.internal.write.KafkaAdmission;
+import dev.slipway.core.internal.write.KafkaWrite;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,37 +21,51 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdmittedAdmin implements InvocationHandler {
 
-  private final Admin admin;
+  private final KafkaRequests kafka;
   private final KafkaAdmission admission;
   private final ReadValues read = new ReadValues();
 
-  private AdmittedAdmin(Admin admin, KafkaAdmission admission) {
-    this.admin = admin;
+  private AdmittedAdmin(KafkaRequests kafka, KafkaAdmission admission) {
+    this.kafka = kafka;
     this.admission = admission;
   }
 
-  static Admin of(Admin admin, KafkaAdmission admission) {
+  static Admin of(KafkaRequests kafka, KafkaAdmission admission) {
     return (Admin)
         Proxy.newProxyInstance(
             Admin.class.getClassLoader(),
             new Class<?>[] {Admin.class},
-            new AdmittedAdmin(admin, admission));
+            new AdmittedAdmin(kafka, admission));
   }
 
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
     if (method.getDeclaringClass() == Admin.class) {
+      List<Object> all = arguments == null ? List.of() : Arrays.asList(arguments);
       new KafkaWrites(read)
-          .of(method.getName(), arguments == null ? List.of() : Arrays.asList(arguments))
+          .of(method.getName(), all)
+          .map(
+              write ->
+                  method.getName().equals("incrementalAlterConfigs")
+                      ? withEffects(write, all.get(0))
+                      : write)
           .ifPresent(admission::admit);
     }
     try {
-      Object result = method.invoke(admin, arguments);
+      Object result = method.invoke(kafka.admin(), arguments);
       read.record(result);
       return result;
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
+  }
+
+  @SuppressWarnings("unchecked") // It is the first parameter of incrementalAlterConfigs.
+  private KafkaWrite withEffects(KafkaWrite write, Object settings) {
+    return new KafkaWrite(
+        write.kind(),
+        write.deltas(),
+        new RetentionEffects(kafka).of((Map<ConfigResource, Collection<AlterConfigOp>>) settings));
   }
 }

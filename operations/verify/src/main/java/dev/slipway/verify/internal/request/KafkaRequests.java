@@ -94,7 +94,7 @@ public final class KafkaRequests implements AutoCloseable {
 
   /** Returns the same client, which submits each changing request before it sends it. */
   public KafkaRequests subjectTo(KafkaAdmission admission) {
-    return new KafkaRequests(AdmittedAdmin.of(admin, admission), limit, maxWait, forwardingError);
+    return new KafkaRequests(AdmittedAdmin.of(this, admission), limit, maxWait, forwardingError);
   }
 
   public Admin admin() {

@@ -30,6 +30,11 @@ public record NotCompared(Kind kind, Obstacle obstacle, List<String> arguments) 
       this.text = text;
     }
 
+    /** Checks whether settings or ACLs belong to this part. */
+    public boolean hasValues() {
+      return this == KAFKA || this == TOPICS || this == SETTINGS || this == USERS;
+    }
+
     /** Checks whether the state of topics belongs to this part. */
     public boolean hasTopics() {
       return this == KAFKA || this == TOPICS || this == INTERRUPTED_TOPICS;

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
@@ -9,6 +10,9 @@ import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.review.Review;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -69,5 +73,35 @@ final class Approvals {
                 .distinct()
                 .collect(Collectors.joining(" and "))
             + " to update(...)");
+  }
+
+  /**
+   * Refuses to let a risk that is accepted for the function's own change also cover the undoing of
+   * a change by hand.
+   *
+   * @param isUnfinished whether the cluster may still lack stored values, which then look changed
+   *     by hand
+   */
+  static void requireOnlyOwn(UpdateRequest request, ChangeSet changes, boolean isUnfinished) {
+    if (isUnfinished) {
+      return;
+    }
+    Set<Risk.Kind> own = new HashSet<>();
+    List<ChangeRisk> others = new ArrayList<>();
+    for (ChangeRisk risk : changes.risks()) {
+      List<Delta> byHand = risk.deltas().stream().filter(request::leavesUnchanged).toList();
+      if (byHand.isEmpty() || byHand.size() < risk.deltas().size()) {
+        own.add(risk.kind());
+      }
+      if (!byHand.isEmpty() && REFUSED.contains(risk.kind())) {
+        others.add(ChangeRisk.ofDeltas(risk.code(), byHand));
+      }
+    }
+    Findings.requireNone(
+        FailureCode.NOT_APPROVED,
+        ClusterRef.of(request.next()).prefix()
+            + "the accepted risks cover what the function changes, but the update would also undo changes by hand",
+        others.stream().filter(risk -> own.contains(risk.kind())).toList(),
+        "let the function set the values that the cluster has. If you accept these consequences, first review diff(...) of the stored specification and call deployApproved(...) instead");
   }
 }

@@ -4,6 +4,7 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -132,10 +133,15 @@ final class ApprovedChanges implements Acceptance {
     return coversOperation(((Effect.Operation) effect).kind());
   }
 
-  /** Rates the deletion of a dynamic setting by the value that brokers have without it. */
+  /**
+   * Rates the deletion of a dynamic setting by the value that brokers have without it. A retention
+   * is rated by its effective values already.
+   */
   private Effect.Value withValueOfFile(Effect.Value value) {
     Delta delta = value.delta();
-    return delta.subject() instanceof Subject.Settings && delta.after().isEmpty()
+    return delta.subject() instanceof Subject.Settings
+            && delta.after().isEmpty()
+            && Retentions.settingOf(delta.subject(), delta.path()).isEmpty()
         ? new Effect.Value(
             delta,
             RiskRules.of(List.of(delta), RiskContext.of(context.plan, context.plan)).keySet())

@@ -33,6 +33,7 @@ import dev.slipway.kubernetes.internal.step.MeshTransition;
 import dev.slipway.kubernetes.internal.step.Preconditions;
 import dev.slipway.kubernetes.internal.step.Rollout;
 import dev.slipway.kubernetes.internal.step.TopicValidation;
+import dev.slipway.kubernetes.internal.write.HandChanges;
 import dev.slipway.kubernetes.manifest.Manifests;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,10 @@ public final class ClusterDeployer {
   private final DeploymentMarker marker;
 
   private final boolean isUpdate;
+  private final HandChanges.Mode mode;
+
+  /** The principals whose denials the caller has asked to remove. */
+  private final Set<String> lifted;
 
   /** The Lease. Once it is taken, it is held until the last stage ends. */
   private Optional<ClusterLease> lease;
@@ -77,7 +82,11 @@ public final class ClusterDeployer {
       Optional<Consumer<ChangeSet>> approval,
       Set<Risk.Kind> acceptedRisks,
       Optional<ClusterLease> lease,
-      DeploymentMarker marker) {
+      DeploymentMarker marker,
+      Set<String> lifted) {
+    this.mode =
+        approval.isPresent() && lease.isEmpty() ? HandChanges.Mode.UNDO : HandChanges.Mode.KEEP;
+    this.lifted = lifted;
     this.context = context;
     this.preconditions = new Preconditions(context);
     this.lease = lease;
@@ -103,7 +112,8 @@ public final class ClusterDeployer {
                   approved -> changes -> Approvals.requireSame(spec.name(), approved, changes)),
               Set.of(),
               Optional.empty(),
-              DeploymentMarker.ofDeployment(context));
+              DeploymentMarker.ofDeployment(context),
+              Set.of());
       try {
         return deployer.run();
       } finally {
@@ -112,10 +122,32 @@ public final class ClusterDeployer {
     }
   }
 
+  /**
+   * Returns the changes that an approved deployment would make, with those that would be refused.
+   */
+  public static ChangeSet diff(ClusterSpec spec, TargetContext target) {
+    return diff(spec, target, HandChanges.Mode.LIST);
+  }
+
+  private static ChangeSet diff(ClusterSpec spec, TargetContext target, HandChanges.Mode mode) {
+    try (RequestExecutor requests = new RequestExecutor()) {
+      DeployContext context = DeployContext.of(spec, target, requests);
+      Preconditions preconditions = new Preconditions(context);
+      DesiredState stage = context.planner().next();
+      Difference difference =
+          preconditions.reportingMissingPermissions(
+              stage.rendered(), () -> context.reader().read(stage.rendered()));
+      CallerRequest.ofDeployment(
+          context, context.planner().last(stage).plan(), difference.observed(), mode, Set.of());
+      return Review.of(context, preconditions, stage, difference);
+    }
+  }
+
   /** Throws if a specification can't be planned, or its changes lack this approval. */
   public static void validate(ClusterSpec spec, TargetContext target, Optional<String> approval) {
     approval.ifPresentOrElse(
-        approved -> Approvals.requireSame(spec.name(), approved, Review.diff(spec, target)),
+        approved ->
+            Approvals.requireSame(spec.name(), approved, diff(spec, target, HandChanges.Mode.UNDO)),
         () -> new DeploymentPlanner(spec, target).next());
   }
 
@@ -125,9 +157,11 @@ public final class ClusterDeployer {
       ClusterLease held,
       Consumer<ChangeSet> check,
       Set<Risk.Kind> acceptedRisks,
-      DeploymentMarker marker) {
+      DeploymentMarker marker,
+      Set<String> lifted) {
     held.recordSteps(List.of());
-    new ClusterDeployer(context, Optional.of(check), acceptedRisks, Optional.of(held), marker)
+    new ClusterDeployer(
+            context, Optional.of(check), acceptedRisks, Optional.of(held), marker, lifted)
         .run()
         .close();
   }
@@ -207,6 +241,10 @@ public final class ClusterDeployer {
     context.target().warnings().log(goal.plan());
     Difference difference =
         preconditions.reportingMissingPermissions(rendered, () -> context.reader().read(rendered));
+    if (!marker.hasBegun()) {
+      // Later stages find the specification of this call in the state.
+      CallerRequest.ofDeployment(context, goal.plan(), difference.observed(), mode, lifted);
+    }
     ClusterLease lease = ensureLease(stage, goal);
     if (awaitOtherCallers(rendered, lease)) {
       return false;

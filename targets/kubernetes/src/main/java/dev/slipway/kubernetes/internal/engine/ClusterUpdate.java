@@ -2,8 +2,6 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.CombinedKraft;
-import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -17,7 +15,9 @@ import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.planning.LastStage;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.SkippedEntities;
@@ -60,7 +60,9 @@ public final class ClusterUpdate {
         update -> {
           UpdateRequest request = UpdateRequest.of(update.current, change, accepted);
           // An earlier result is outdated if the request has work left.
-          return call.update(request, update.isComplete(request), () -> update.run(request));
+          ChangeSet changes =
+              call.update(request, update.isComplete(request), () -> update.run(request));
+          return changes.withWarnings(HeldUpgrade.after(changes.warnings(), call.target()));
         });
   }
 
@@ -126,16 +128,13 @@ public final class ClusterUpdate {
             .orElse(true);
   }
 
-  /**
-   * Returns the context for a change. A held upgrade is finalized only by a change of the version.
-   */
+  /** Returns the context for a change. It holds unless the caller has asked for a finalization. */
   private TargetContext contextFor(ClusterSpec next) {
-    boolean continuesUpdate =
-        next.equals(current) && DeploymentMarker.hasUnfinishedUpdate(stored.object());
-    boolean usesKraft =
-        stored.spec().quorum() instanceof KraftSpec
-            || stored.spec().quorum() instanceof CombinedKraft;
-    return usesKraft && !continuesUpdate && next.kafka().version().equals(current.kafka().version())
+    Set<String> marker =
+        DeploymentMarker.hasUnfinishedUpdate(stored.object())
+            ? AnnotationKey.UNFINISHED.of(stored.object())
+            : Set.of();
+    return !Finalization.isRequested(stored.spec(), current, next, marker)
         ? target.with(
             target.options().with(target.options().transition().holdingBeforeFinalizing()))
         : target;
@@ -185,13 +184,19 @@ public final class ClusterUpdate {
           lease,
           changes -> {
             Approvals.requireAccepted(next.name(), request.accepted(), changes);
+            Approvals.requireOnlyOwn(
+                request, changes, DeploymentAnnotations.isUnfinished(stored.object()));
             LockOuts.requireKept(request, deployed, planned, changes);
             made.set(changes);
           },
           request.accepted(),
-          DeploymentMarker.ofUpdate(context, scope, request.isUnchanged()));
+          DeploymentMarker.ofUpdate(context, scope, request.isUnchanged()),
+          LockOuts.affected(request, planned));
     }
-    return Objects.requireNonNull(made.get());
+    ChangeSet changes = Objects.requireNonNull(made.get());
+    // Some values are found to stay only when the brokers are ready.
+    return changes.withWarnings(
+        target.skipped().after(changes.warnings()).stream().distinct().toList());
   }
 
   private Set<String> delete(TopicDeletion deletion, UpdateRequest request) {

@@ -31,6 +31,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.setting.KeptVolumes;
 import dev.slipway.kubernetes.internal.step.ListenerUpdater;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
@@ -174,6 +175,13 @@ public final class Deletion {
     ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
     if ((!volumes || plan.quorum() instanceof QuorumPlan.Existing) && running.hasQuorum()) {
       advertising.unthrottle(plan);
+    }
+    if (!volumes) {
+      CallerRequest.ofDeletion(target, tracker, plan, running.observed());
+      KeptVolumes.record(writer, plan, running.observed());
+    }
+    if (running.keepsServedRecords()) {
+      advertising.keepDefaults(plan);
     }
     if (running.removesDynamicConfig()) {
       advertising.deleteDynamicConfig(plan);

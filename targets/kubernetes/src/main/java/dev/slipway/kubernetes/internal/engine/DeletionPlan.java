@@ -26,6 +26,7 @@ import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.Effect;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -100,13 +101,19 @@ record DeletionPlan(
   }
 
   /**
-   * Accepts the removal of dynamic settings, and of the claims and namespaces that this plan lists.
+   * Accepts the removal of dynamic settings that deletes no records, and of the claims and
+   * namespaces that this plan lists.
    */
   Acceptance acceptance() {
     Set<ResourceRef> removed = changes().objects().getOrDefault(Action.REMOVE, Set.of());
     return Acceptance.deleting(
             object -> !Acceptance.holdsData(object) || removed.contains(ResourceRef.of(object)))
-        .or(Acceptance.changing(delta -> delta.subject() instanceof Subject.Settings));
+        .or(
+            effect ->
+                effect instanceof Effect.Value value
+                    && value.delta().subject() instanceof Subject.Settings
+                    && value.delta().after().isEmpty()
+                    && !value.deletesRecords());
   }
 
   /** Returns the steps of the deletion, in order. */
@@ -240,6 +247,15 @@ record DeletionPlan(
                 .filter(PodHealth::isReady)
                 .count()
             == brokers.size();
+  }
+
+  /** Checks whether the brokers have volumes that stay, and one of them serves. */
+  boolean keepsServedRecords() {
+    WorkloadPlan brokers = plan.workload(NodeRole.BROKER).orElseThrow();
+    return !volumes
+        && brokers.asked().storage() instanceof StorageSpec.Persistent
+        && hasQuorum()
+        && pods(brokers).stream().anyMatch(PodHealth::isReady);
   }
 
   /** Checks whether most ZooKeeper servers and most controllers are ready. */

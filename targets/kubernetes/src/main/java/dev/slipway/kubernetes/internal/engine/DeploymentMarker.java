@@ -101,6 +101,9 @@ final class DeploymentMarker {
     if (!isRepeated || !isSet()) {
       Set<String> words = new TreeSet<>(scope.map(RolloutScope::words).orElse(Set.of()));
       words.add((isUpdate ? OF_UPDATE : "") + UUID.randomUUID());
+      if (isUpdate && !context.target().options().transition().holdsBeforeFinalizing()) {
+        words.add(Finalization.REQUESTED);
+      }
       annotations.write(AnnotationKey.UNFINISHED, words);
     }
     new UnfinishedMarker(context.writer(), stage.plan()).set();
@@ -123,6 +126,9 @@ final class DeploymentMarker {
     if (annotations.read(AnnotationKey.UNFINISHED).equals(removable)) {
       new UnfinishedMarker(context.writer(), plan).clear();
       annotations.write(AnnotationKey.LAST_STAGE, Set.of());
+      if (annotations.read(AnnotationKey.PENDING).isEmpty()) {
+        annotations.write(AnnotationKey.REQUESTED, Set.of());
+      }
       annotations.write(AnnotationKey.FAILURE, Set.of());
       annotations.write(AnnotationKey.UNFINISHED, Set.of());
     }

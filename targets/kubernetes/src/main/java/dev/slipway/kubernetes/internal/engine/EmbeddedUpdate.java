@@ -7,14 +7,20 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Failures;
+import dev.slipway.kubernetes.internal.write.HandChanges;
+import dev.slipway.kubernetes.internal.write.RequestedValues;
+import dev.slipway.kubernetes.internal.write.SpecifiedValues;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -117,25 +123,40 @@ public final class EmbeddedUpdate {
             Optional.of(own.usersIn(List.of(deployed, next), Set.of())),
             Optional.of(Set.of()));
     admission.limitTo(scope);
+    Set<Problem> kept = new LinkedHashSet<>();
+    Optional<SpecifiedValues> former = Optional.of(SpecifiedValues.of(deployed));
+    admission.setHandChanges(
+        new HandChanges(
+            new RequestedValues(
+                () -> former,
+                SpecifiedValues.of(next),
+                Set.of(),
+                change -> false,
+                LockOuts.affected(request, next)),
+            HandChanges.Mode.KEEP,
+            kept::add));
     try (ClusterAdmin admin = admin()) {
       EntityChanges inKafka =
           new EntityChanges(
               deployed,
               next,
-              scope,
+              admission,
               admin,
               Set.of(),
               () -> cluster.previewUsers(next, own.users()));
       ChangeSet changes =
           inKafka.describe(SpecJson.create(), EntityObjects.Checked.NONE, Entities.NONE);
       Approvals.requireAccepted(next.name(), request.accepted(), changes);
+      Approvals.requireOnlyOwn(request, changes, false);
       LockOuts.requireKept(request, deployed, next, changes);
       admission.accept(
           new ApprovedChanges(changes, request.accepted(), ApprovedChanges.Context.of(next)));
       apply(inKafka, next, own);
       cluster.setPlan(next);
       return changes.withWarnings(
-          Stream.concat(changes.warnings().stream(), inKafka.skipped().stream()).toList());
+          Stream.of(changes.warnings(), inKafka.skipped(), kept)
+              .flatMap(Collection::stream)
+              .toList());
     }
   }
 

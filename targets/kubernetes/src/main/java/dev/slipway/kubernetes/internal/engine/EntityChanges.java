@@ -31,6 +31,7 @@ import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
 import dev.slipway.kubernetes.internal.step.TopicValidation;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ final class EntityChanges {
   private final ClusterPlan deployed;
   private final ClusterPlan next;
   private final Entities entities;
-  private final UpdateScope scope;
+  private final WriteAdmission admission;
   private final ClusterAdmin admin;
   private final TopicSettings.Comparison topics;
   private final List<Delta> users;
@@ -67,18 +68,19 @@ final class EntityChanges {
   EntityChanges(
       ClusterPlan deployed,
       ClusterPlan next,
-      UpdateScope scope,
+      WriteAdmission admission,
       ClusterAdmin admin,
       Set<String> removedSettings,
       Supplier<UserUpdate> preview) {
+    UpdateScope scope = admission.updateScope();
     this.deployed = deployed;
     this.next = next;
     this.entities = new Entities(scope.topics().orElseThrow(), scope.users().orElseThrow().names());
-    this.scope = scope;
+    this.admission = admission;
     this.admin = admin;
     this.topics =
         TopicSettings.compare(
-            scope, deployed.spec(), next, entities.topicsIn(next), admin, removedSettings);
+            admission, deployed.spec(), next, entities.topicsIn(next), admin, removedSettings);
     if (topics.deltas().stream().anyMatch(EntityChanges::dependsOnAllBrokers)) {
       requireAllBrokers();
     }
@@ -87,7 +89,7 @@ final class EntityChanges {
     this.users =
         entities.users().isEmpty()
             ? List.of()
-            : admin.userChanges(scope.restrict(preview.get()), false);
+            : admin.userChanges(admission.restrict(preview.get()), false);
   }
 
   private static boolean dependsOnAllBrokers(Delta change) {
@@ -293,9 +295,9 @@ final class EntityChanges {
   /** Sets the ACLs, passwords and quotas. Brokers that are down apply them when they return. */
   void applyUsers(UserUpdate all, Duration limit) {
     if (admin.whyNotComplete(next.brokers().size()).isEmpty()) {
-      admin.ensureUsers(scope.restrict(all), limit);
+      admin.ensureUsers(admission.restrict(all), limit);
     } else {
-      admin.ensurePermissions(scope.restrict(all));
+      admin.ensurePermissions(admission.restrict(all));
     }
   }
 }

@@ -137,6 +137,8 @@ final class EntityUpdate {
                         : RolloutScope.unnamedPrincipals(stored.object(), deployed))),
             Optional.of(EntityObjects.names(plan, stored.object(), all.users())));
     target.admission().limitTo(scope);
+    CallerRequest.ofEntities(
+        context, deployed, plan, stored.object(), LockOuts.affected(request, plan));
     EntityChanges inKafka =
         target
             .annotationCache()
@@ -146,7 +148,7 @@ final class EntityUpdate {
                     new EntityChanges(
                         deployed,
                         plan,
-                        scope,
+                        target.admission(),
                         admin,
                         annotations.read(AnnotationKey.TOPIC_SETTINGS),
                         () -> security(plan).previewUsers(access)));
@@ -157,6 +159,8 @@ final class EntityUpdate {
     ChangeSet changes =
         inKafka.describe(target.providers().json(), objects.check(all.users()), continued);
     requireAccepted(changes);
+    Approvals.requireOnlyOwn(
+        request, changes, hasUnfinishedDeployment() || !former.entities().among(all).isEmpty());
     LockOuts.requireKept(request, deployed, plan, changes);
     target
         .admission()
@@ -228,6 +232,8 @@ final class EntityUpdate {
   private ConfigMap store(
       Entities own, ChangeSet changes, EntityObjects objects, ClusterPlan plan) {
     TopicSettings.recordRemovedSettings(own.extract(stored.spec()), plan, annotations);
+    annotations.add(
+        AnnotationKey.REQUESTED, target.admission().handChanges().requested().removedDenials());
     PendingUpdate kept = former.without(own);
     return objects.store(
         kept.with(PendingUpdate.of(own, request.edited(), changes)).words(),
@@ -300,6 +306,7 @@ final class EntityUpdate {
     TopicSettings.forgetRemovedSettings(all.topics(), annotations);
     if (others.entities().isEmpty() && !hasUnfinishedDeployment()) {
       annotations.write(AnnotationKey.FAILURE, Set.of());
+      annotations.write(AnnotationKey.REQUESTED, Set.of());
     }
   }
 

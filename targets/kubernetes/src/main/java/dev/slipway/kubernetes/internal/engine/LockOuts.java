@@ -12,37 +12,33 @@ import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Keeps a user from lifting its own lock-out by an update of its permissions. */
 final class LockOuts {
   private LockOuts() {}
 
-  /** Refuses to remove a DENY ACL that was added by hand from a changed user that remains. */
+  /**
+   * Returns the principals of the users that an update changes and keeps. Their denials are
+   * compared, so the update either ends the lock-out or is refused.
+   */
+  static Set<String> affected(UpdateRequest request, ClusterPlan next) {
+    return request.changed().users().isEmpty()
+        ? Set.of()
+        : PlannedUsers.of(next).stream()
+            .filter(user -> request.changed().users().contains(user.name()))
+            .map(UserPlan::principal)
+            .collect(Collectors.toSet());
+  }
+
+  /** Refuses to remove a DENY ACL that was added by hand, unless the caller has accepted that. */
   static void requireKept(
       UpdateRequest request, ClusterPlan deployed, ClusterPlan next, ChangeSet changes) {
     if (request.changed().users().isEmpty()
         || request.accepted().contains(Risk.Kind.WEAKENS_SECURITY)) {
       return;
     }
-    Set<String> remaining =
-        changedUsers(request, next).map(UserPlan::principal).collect(Collectors.toSet());
-    Set<AclPlan> specified =
-        changedUsers(request, deployed)
-            .flatMap(
-                user ->
-                    user.acls().stream()
-                        .map(
-                            acl ->
-                                new AclPlan(
-                                    user.principal(),
-                                    acl.resource(),
-                                    acl.name(),
-                                    acl.isPrefix(),
-                                    acl.operation(),
-                                    acl.isDenied(),
-                                    acl.host())))
-            .collect(Collectors.toSet());
+    Set<String> remaining = affected(request, next);
+    Set<AclPlan> specified = PlannedUsers.aclsInKafka(deployed);
     Findings.requireNone(
         FailureCode.NOT_APPROVED,
         ClusterRef.of(next.spec()).prefix()
@@ -58,10 +54,5 @@ final class LockOuts {
             .map(delta -> delta.subject().name() + ": " + delta.before().orElseThrow())
             .toList(),
         "to end the lock-out, delete these ACLs, or pass Risk.Kind.WEAKENS_SECURITY to update(...)");
-  }
-
-  private static Stream<UserPlan> changedUsers(UpdateRequest request, ClusterPlan plan) {
-    return PlannedUsers.of(plan).stream()
-        .filter(user -> request.changed().users().contains(user.name()));
   }
 }

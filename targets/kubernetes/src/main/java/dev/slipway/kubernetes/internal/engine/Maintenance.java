@@ -8,6 +8,7 @@ import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -60,7 +61,7 @@ public final class Maintenance {
                         new ChangeStep(Step.Kind.ADVERTISE, "brokers", addresses))
                     .filter(step -> !step.changes().isEmpty())
                     .toList())
-            .withWarnings(target.skipped().after(List.of()));
+            .withWarnings(HeldUpgrade.after(target.skipped().after(List.of()), target));
       }
     }
   }

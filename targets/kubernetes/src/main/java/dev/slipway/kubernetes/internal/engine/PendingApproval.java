@@ -1,22 +1,17 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
-import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.review.Review;
-import dev.slipway.kubernetes.internal.session.ClusterClaims;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.Preconditions;
-import dev.slipway.kubernetes.internal.write.Acceptance;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** The check that the changes of a deployment must pass, until the first change is made. */
 final class PendingApproval {
@@ -45,6 +40,16 @@ final class PendingApproval {
         pending -> {
           ChangeSet changes = Review.of(context, preconditions, stage, difference);
           pending.accept(changes);
+          context
+              .target()
+              .admission()
+              .handChanges()
+              .setListed(
+                  changes.risks().stream()
+                      .filter(risk -> risk.code() == RiskCode.DELETED_RECORDS)
+                      .flatMap(risk -> risk.deltas().stream())
+                      .toList(),
+                  changes.notCompared().stream().noneMatch(part -> part.kind().hasValues()));
           context
               .target()
               .admission()
@@ -78,22 +83,12 @@ final class PendingApproval {
     if (check.isPresent()) {
       consume(stage, context.reader().read(stage.rendered()));
     } else if (!isRequired) {
-      context.target().admission().accept(ofSpecification(difference));
+      context
+          .target()
+          .admission()
+          .accept(
+              SpecifiedChanges.of(
+                  difference, !context.target().options().transition().holdsBeforeFinalizing()));
     }
-  }
-
-  /** Returns what a deployment without an approval accepts in one stage. */
-  private static Acceptance ofSpecification(Difference difference) {
-    ClusterSpec spec = difference.rendered().plan().spec();
-    Set<ResourceRef> leftovers =
-        difference.leftovers().stream().map(ResourceRef::of).collect(Collectors.toSet());
-    return Acceptance.ofSpecification()
-        .or(
-            Acceptance.deleting(
-                object ->
-                    leftovers.contains(ResourceRef.of(object))
-                        || (MigrationSpec.phaseOf(spec)
-                                .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))
-                            && ClusterClaims.isOfControllers(spec, object))));
   }
 }

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;
@@ -23,8 +24,8 @@ import java.util.stream.Stream;
  * have accepted. The caller that completes them may accept less.
  *
  * @param listed the settings of each topic whose risks were accepted, and the settings that are
- *     deleted without a risk, each with its value. A topic is missing if an earlier version of
- *     Slipway has stored it.
+ *     deleted without a risk, each with its value. A retention or a cleanup policy with a risk is
+ *     listed in both ways. A topic is missing if an earlier version of Slipway has stored it.
  * @param calls the topics and users that each of the updates has edited. Earlier versions have
  *     stored none.
  */
@@ -66,6 +67,9 @@ record PendingUpdate(Entities entities, Map<String, Set<String>> listed, Set<Ent
       }
       if (withRisks.contains(delta) || KafkaChanges.createsTopic(delta)) {
         own.add(encoded(delta.path()));
+        if (Retentions.OF_TOPICS.contains(delta.path())) {
+          own.add(withFormerValue(delta));
+        }
       } else if (delta.after().isEmpty()) {
         own.add(withFormerValue(delta));
       }
@@ -147,11 +151,19 @@ record PendingUpdate(Entities entities, Map<String, Set<String>> listed, Set<Ent
       return false;
     }
     Set<String> paths = listed.get(topic.name());
+    String path = encoded(value.delta().path());
+    if (value.deletesRecords()
+        && paths != null
+        && paths.stream().anyMatch(word -> word.startsWith(path + "="))) {
+      // Another value than the accepted one was set by hand since then.
+      return entities.topics().contains(topic.name())
+          && paths.contains(withFormerValue(value.delta()));
+    }
     return entities.topics().contains(topic.name())
         && !value.deletesTopic()
         && (paths == null
             || (paths.contains(encoded(Subject.Topic.WHOLE)) && !value.deletesRecords())
-            || paths.contains(encoded(value.delta().path()))
+            || paths.contains(path)
             || (value.delta().after().isEmpty() && paths.contains(withFormerValue(value.delta()))));
   }
 }

@@ -1,8 +1,11 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.user.PlannedUsers;
-import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.internal.user.QuotaEntity;
+import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.ExistingZooKeeper;
+import dev.slipway.core.model.QuotaSpec;
+import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
@@ -12,12 +15,20 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The topics and users of an update that also changes nodes. The marker of the unfinished
@@ -25,17 +36,23 @@ import java.util.TreeSet;
  *
  * @param changed those that the update has changed
  * @param edited those that its function has edited
- * @param hasAllUsers whether it changes what all users share
+ * @param hasAllUsers whether it turns security on or off, or begins to delete other users
+ * @param shared the principals whose shared ACLs or quotas it changes
  * @param hasDefaultReplicas whether it changes the number of brokers, or their settings for
  *     replicas
  */
 record RolloutScope(
-    Entities changed, Entities edited, boolean hasAllUsers, boolean hasDefaultReplicas) {
+    Entities changed,
+    Entities edited,
+    boolean hasAllUsers,
+    Set<String> shared,
+    boolean hasDefaultReplicas) {
 
   private static final String SCOPED = "scoped";
   private static final String ALL_USERS = "all-users";
   private static final String DEFAULT_REPLICAS = "default-replicas";
   private static final String EDITED = "edited:";
+  private static final String SHARED = "shared:";
 
   /**
    * Returns the scope of a request, with that of the unfinished deployment which it takes over. The
@@ -52,7 +69,7 @@ record RolloutScope(
     Set<String> marker = AnnotationKey.UNFINISHED.of(state);
     Optional<RolloutScope> former =
         marker.isEmpty()
-            ? Optional.of(new RolloutScope(Entities.NONE, Entities.NONE, false, false))
+            ? Optional.of(new RolloutScope(Entities.NONE, Entities.NONE, false, Set.of(), false))
             : of(marker);
     return former
         .filter(any -> !losesMetadataByRestart(deployed))
@@ -66,7 +83,13 @@ record RolloutScope(
                         .with(Entities.usersBetween(deployed, next)),
                     request.isUnchanged() ? earlier.edited : earlier.edited.with(request.edited()),
                     earlier.hasAllUsers
-                        || !shared(request.current()).equals(shared(request.next())),
+                        || !request
+                            .current()
+                            .security()
+                            .map(SecuritySpec::deleteOtherUsers)
+                            .equals(request.next().security().map(SecuritySpec::deleteOtherUsers)),
+                    Stream.concat(earlier.shared.stream(), sharedBetween(deployed, next))
+                        .collect(Collectors.toSet()),
                     earlier.hasDefaultReplicas
                         || !replication(deployed).equals(replication(next))));
   }
@@ -80,7 +103,10 @@ record RolloutScope(
             new RolloutScope(
                 Entities.of(marker),
                 Entities.of(Entities.after(EDITED, marker)),
-                marker.contains(ALL_USERS),
+                marker.contains(ALL_USERS) && Entities.after(SHARED, marker).isEmpty(),
+                Entities.after(SHARED, marker).stream()
+                    .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                    .collect(Collectors.toSet()),
                 marker.contains(DEFAULT_REPLICAS)))
         : Optional.empty();
   }
@@ -94,9 +120,31 @@ record RolloutScope(
         && quorum.asked().storage() instanceof StorageSpec.Ephemeral;
   }
 
-  private static Optional<List<Object>> shared(ClusterSpec spec) {
-    return spec.security()
-        .map(security -> List.of(security.acls(), security.quotas(), security.deleteOtherUsers()));
+  /** Returns the principals and the entities of quotas for which the shared options differ. */
+  private static Stream<String> sharedBetween(ClusterPlan before, ClusterPlan after) {
+    Map<String, Set<Object>> former = shared(before);
+    Map<String, Set<Object>> next = shared(after);
+    return Stream.concat(former.keySet().stream(), next.keySet().stream())
+        .filter(principal -> !Objects.equals(former.get(principal), next.get(principal)));
+  }
+
+  private static Map<String, Set<Object>> shared(ClusterPlan plan) {
+    Map<String, Set<Object>> options = new HashMap<>();
+    plan.spec()
+        .security()
+        .ifPresent(
+            security -> {
+              options.put(SharedPermissions.EVERY_USER, new HashSet<>(security.acls()));
+              List<UserPlan> users = PlannedUsers.of(plan);
+              for (QuotaSpec quota : security.quotas()) {
+                QuotaEntity entity = QuotaEntity.of(quota, users);
+                options
+                    .computeIfAbsent(
+                        entity.onlyUser().orElseGet(entity::word), first -> new HashSet<>())
+                    .add(quota);
+              }
+            });
+    return options;
   }
 
   /** Returns the options from which the numbers of replicas follow. */
@@ -127,6 +175,7 @@ record RolloutScope(
   UpdateScope toUpdateScope(ConfigMap state, ClusterPlan deployed, ClusterPlan next) {
     Set<String> further =
         new TreeSet<>(Set.of(MutualTls.ADMIN, SecurityPlan.PROBE, SecurityPlan.LAG_EXPORTER));
+    further.addAll(shared);
     if (!changed.users().isEmpty()) {
       further.addAll(unnamedPrincipals(state, deployed));
     }
@@ -144,8 +193,13 @@ record RolloutScope(
     Set<String> words = changed.words();
     edited.words().forEach(word -> words.add(EDITED + word));
     words.add(SCOPED);
-    if (hasAllUsers) {
+    // Earlier versions know no shared principals, and complete such an update for all users.
+    if (hasAllUsers || !shared.isEmpty()) {
       words.add(ALL_USERS);
+    }
+    if (!hasAllUsers) {
+      shared.forEach(
+          principal -> words.add(SHARED + URLEncoder.encode(principal, StandardCharsets.UTF_8)));
     }
     if (hasDefaultReplicas) {
       words.add(DEFAULT_REPLICAS);

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.thread.RemovalLog;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
@@ -14,6 +16,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -86,6 +89,36 @@ record UpdateRequest(
 
   boolean isUnchanged() {
     return changed.isEmpty() && next.equals(current);
+  }
+
+  /**
+   * Checks whether both specifications have the same value for a topic or setting that differs in
+   * Kafka.
+   */
+  boolean leavesUnchanged(Delta delta) {
+    if (current.kafka().brokers() != next.kafka().brokers()) {
+      return false;
+    }
+    return (delta.subject() instanceof Subject.Topic || delta.subject() instanceof Subject.Settings)
+        && specified(current, delta).isPresent()
+        && specified(current, delta).equals(specified(next, delta));
+  }
+
+  private static Optional<Object> specified(ClusterSpec spec, Delta delta) {
+    if (delta.subject() instanceof Subject.Settings) {
+      return Optional.ofNullable(spec.kafka().settings().get(delta.path()));
+    }
+    return spec.kafka().topics().stream()
+        .filter(topic -> topic.name().equals(delta.subject().name()))
+        .findFirst()
+        .map(
+            topic ->
+                switch (delta.path()) {
+                  case Subject.Topic.PARTITIONS -> topic.partitions();
+                  case Subject.Topic.REPLICAS ->
+                      topic.replicas().isPresent() ? topic.replicas() : null;
+                  default -> topic.settings().get(delta.path());
+                });
   }
 
   /** Checks whether the function changes nothing, and could be that of any caller. */

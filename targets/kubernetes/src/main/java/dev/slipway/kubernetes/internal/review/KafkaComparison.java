@@ -35,6 +35,7 @@ import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.KeptSettings;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import dev.slipway.kubernetes.internal.setting.RunningVersions;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
@@ -311,7 +312,9 @@ final class KafkaComparison {
   private void readSettings(ClusterPlan running, ClusterAdmin admin) {
     DynamicBrokerConfigs configs = new DynamicBrokerConfigs(running, admin, context.tracker());
     PlannedSettings planned = new PlannedSettings(difference.rendered());
-    settings.putAll(configs.others(planned.live()));
+    settings.putAll(
+        configs.others(
+            new KeptSettings(admin, context.target().admission()).ofBrokers(planned.live())));
     configs
         .hiding(planned.byRestart())
         .forEach((name, value) -> settings.put(name, Optional.of(value)));

@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.review;
 
 import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -31,7 +30,6 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.BrokerConfigurator;
 import dev.slipway.kubernetes.internal.step.DeployContext;
@@ -273,19 +271,6 @@ public final class Review {
         goal.quorum().find(QuorumPlan.Kraft.class).flatMap(QuorumPlan.Kraft::clusterId);
     return PatchRecord.values(object, target.providers().serialization()).stream()
         .map(value -> id.map(random -> value.replace(random, "")).orElse(value));
-  }
-
-  /** Returns the changes that a deployment would make, with those that would be refused. */
-  public static ChangeSet diff(ClusterSpec spec, TargetContext target) {
-    try (RequestExecutor requests = new RequestExecutor()) {
-      DeployContext context = DeployContext.of(spec, target, requests);
-      Preconditions preconditions = new Preconditions(context);
-      DesiredState stage = context.planner().next();
-      Difference difference =
-          preconditions.reportingMissingPermissions(
-              stage.rendered(), () -> context.reader().read(stage.rendered()));
-      return of(context, preconditions, stage, difference);
-    }
   }
 
   /** Returns the changes of a difference that is read already. */

@@ -89,9 +89,13 @@ public final class ClusterCall {
     ClusterCall call = new ClusterCall(target);
     Supplier<T> translated =
         () ->
-            Failures.translating(
-                target.cluster(),
-                () -> ChangeEvent.around(target, () -> call.event, () -> work.apply(call)));
+            HeldUpgrade.advising(
+                target,
+                () ->
+                    Failures.translating(
+                        target.cluster(),
+                        () ->
+                            ChangeEvent.around(target, () -> call.event, () -> work.apply(call))));
     Optional<Duration> timeout = target.options().timeout();
     return timeout.isEmpty() ? translated.get() : call.runWithin(timeout.get(), translated);
   }

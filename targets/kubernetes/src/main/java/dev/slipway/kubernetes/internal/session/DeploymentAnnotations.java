@@ -100,6 +100,10 @@ public final class DeploymentAnnotations {
     /** The topic settings that still have to be deleted, as {@code topic/setting}. */
     TOPIC_SETTINGS("slipway.dev/topic-settings-to-forget"),
 
+    /** The stored changes that delete records or remove a denial, and that Kafka may still lack. */
+    REQUESTED("slipway.dev/requested-values"),
+    /** A marker that an upgrade or a migration is held before its finalization. */
+    HELD("slipway.dev/held"),
     /** The principals of users that a specification has had, and whose ACLs may still exist. */
     PRINCIPALS("slipway.dev/principals"),
     /** A marker that a deployment has begun its changes, and hasn't completed them. */

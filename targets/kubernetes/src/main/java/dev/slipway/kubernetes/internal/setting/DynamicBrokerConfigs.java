@@ -2,10 +2,12 @@ package dev.slipway.kubernetes.internal.setting;
 
 import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.change.SettingValues;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.version.KafkaDefect;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
@@ -129,7 +131,7 @@ public final class DynamicBrokerConfigs {
   }
 
   /** Sets values for all brokers, in one request after the steps for numbers of threads. */
-  void set(Map<String, String> values, Duration timeout) {
+  public void set(Map<String, String> values, Duration timeout) {
     Map<String, Optional<String>> changes = new TreeMap<>();
     values.forEach(
         (name, value) -> {
@@ -203,8 +205,7 @@ public final class DynamicBrokerConfigs {
    * @param names the names of the settings that the files contain
    */
   public void deleteLeftOut(Collection<String> names, DeploymentAnnotations notes) {
-    Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.REMOVED_SETTINGS));
-    leftOut.removeAll(names);
+    Set<String> leftOut = namesLeftOut(names, notes);
     delete(leftOut);
     if (!leftOut.isEmpty()) {
       tracker.report("settings", "settings removed for all brokers: " + String.join(", ", leftOut));
@@ -225,18 +226,28 @@ public final class DynamicBrokerConfigs {
       files.forEach(
           (name, wanted) -> {
             if (!isInForce(name, wanted, broker.get(name))) {
-              others.putIfAbsent(
-                  name, Optional.ofNullable(broker.get(name)).map(SettingInForce::value));
+              others.merge(
+                  name,
+                  Optional.ofNullable(broker.get(name)).map(SettingInForce::value),
+                  (first, next) ->
+                      losesRecords(name, next, wanted) && !losesRecords(name, first, wanted)
+                          ? next
+                          : first);
             }
           });
     }
     return others;
   }
 
+  private static boolean losesRecords(String name, Optional<String> present, String wanted) {
+    return Retentions.settingOf(new Subject.Settings(), name)
+        .flatMap(setting -> present.filter(value -> Retentions.isStricter(setting, wanted, value)))
+        .isPresent();
+  }
+
   /** Returns the values of running brokers that {@link #deleteLeftOut} would delete. */
   public Map<String, String> leftOut(Collection<String> names, DeploymentAnnotations notes) {
-    Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.REMOVED_SETTINGS));
-    leftOut.removeAll(names);
+    Set<String> leftOut = namesLeftOut(names, notes);
     Map<String, String> values = new TreeMap<>();
     if (!leftOut.isEmpty()) {
       admin
@@ -245,6 +256,12 @@ public final class DynamicBrokerConfigs {
           .forEach(broker -> broker.forEach((name, setting) -> values.put(name, setting.value())));
     }
     return values;
+  }
+
+  private Set<String> namesLeftOut(Collection<String> names, DeploymentAnnotations notes) {
+    Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.REMOVED_SETTINGS));
+    leftOut.removeAll(names);
+    return new KeptSettings(admin, notes.admission()).deletable(leftOut);
   }
 
   private List<Integer> running() {

@@ -45,7 +45,9 @@ public record EarlyChanges(
   /** Sets the live settings of these files, then changes the topics of a plan. */
   public void apply(Map<String, String> files, ClusterPlan plan) {
     DynamicBrokerConfigs configs = new DynamicBrokerConfigs(deployed, admin, tracker);
-    Map<String, Optional<String>> others = new TreeMap<>(configs.others(files));
+    Map<String, Optional<String>> others =
+        new TreeMap<>(
+            configs.others(new KeptSettings(admin, annotations.admission()).ofBrokers(files)));
     List<Delta> topics =
         new ArrayList<>(TopicSettings.deltas(deployed.spec(), plan, admin, annotations));
     String policy = "log." + TopicProtection.POLICY;
@@ -61,6 +63,9 @@ public record EarlyChanges(
     }
     applySettings(configs, files, others);
     applyTopics(plan, topics);
+    annotations.write(
+        DeploymentAnnotations.AnnotationKey.REQUESTED,
+        annotations.admission().handChanges().words());
   }
 
   private void applySettings(

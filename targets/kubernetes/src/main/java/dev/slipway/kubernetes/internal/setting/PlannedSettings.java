@@ -42,14 +42,19 @@ public final class PlannedSettings {
 
   private final RenderedPlan rendered;
   private final ClusterPlan plan;
+  private final Map<String, String> all;
   private final Map<String, String> dynamic;
 
   public PlannedSettings(RenderedPlan rendered) {
     this.rendered = rendered;
     this.plan = rendered.plan();
-    this.dynamic =
-        DynamicSettings.of(plan)
-            .among(SettingChanges.planned(plan, rendered.filesOfNodes().toList()));
+    this.all = SettingChanges.planned(plan, rendered.filesOfNodes().toList());
+    this.dynamic = DynamicSettings.of(plan).among(all);
+  }
+
+  /** Returns all settings of the first broker. */
+  public Map<String, String> all() {
+    return all;
   }
 
   /** Returns the settings that change on all brokers at once. */

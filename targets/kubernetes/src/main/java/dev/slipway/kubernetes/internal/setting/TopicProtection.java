@@ -5,7 +5,6 @@ import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
@@ -14,11 +13,13 @@ import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.write.SpecifiedValues;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -41,7 +42,11 @@ public final class TopicProtection {
   public TopicProtection(RenderedPlan rendered, ExistingObjects observed) {
     this.plan = rendered.plan();
     this.defaults = new TopicDefaults(plan.spec().kafka().version());
-    this.before = SettingChanges.file(plan, observed.light().toList());
+    Map<String, String> file = SettingChanges.file(plan, observed.light().toList());
+    this.before =
+        file.isEmpty()
+            ? KeptVolumes.read(observed).map(SpecifiedValues::ofBrokers).orElse(file)
+            : file;
     this.after = SettingChanges.planned(plan, rendered.filesOfNodes().toList());
   }
 
@@ -76,10 +81,24 @@ public final class TopicProtection {
    * @throws IllegalStateException if the brokers refuse or don't respond
    */
   public Map<String, TopicState> apply(ClusterAdmin admin, DeploymentAnnotations notes) {
+    KeptSettings kept = new KeptSettings(admin, notes.admission());
     Map<String, TopicState> existing =
-        admin.topics(toRead(notes.read(AnnotationKey.TOPIC_SETTINGS)));
+        kept.read(plan.topics(), toRead(notes.read(AnnotationKey.TOPIC_SETTINGS)));
     Map<String, Map<String, Optional<String>>> changes =
         changes(existing, notes.admission().updateScope());
+    // If brokers have different defaults, no single value may protect the records on all of them.
+    changes.forEach(
+        (topic, values) ->
+            values
+                .entrySet()
+                .removeIf(
+                    value ->
+                        kept.keeps(
+                            topic,
+                            Objects.requireNonNull(existing.get(topic)),
+                            value.getKey(),
+                            value.getValue())));
+    changes.values().removeIf(Map::isEmpty);
     notes.add(AnnotationKey.TOPIC_SETTINGS, keys(changes));
     admin.configureTopics(changes);
     return existing;
@@ -159,10 +178,21 @@ public final class TopicProtection {
    * @param notDeleted the settings that topics still have, as {@code topic/setting}
    */
   public void requireSafeStart(ClusterSpec deployed, Set<String> notDeleted) {
-    Map<String, Map<String, String>> had =
-        deployed.kafka().topics().stream()
-            .collect(Collectors.toMap(TopicSpec::name, TopicSpec::settings));
+    Set<String> own = new HashSet<>(notDeleted);
+    deployed
+        .kafka()
+        .topics()
+        .forEach(
+            topic -> topic.settings().keySet().forEach(name -> own.add(topic.name() + "/" + name)));
+    requireSafeStart(own);
+  }
 
+  /** Refuses the same for the volumes of a deleted cluster. */
+  public void requireSafeStart(SpecifiedValues deleted) {
+    requireSafeStart(deleted.retentions().keySet());
+  }
+
+  private void requireSafeStart(Set<String> own) {
     List<String> unprotected = new ArrayList<>();
     for (TopicPlan topic : plan.topics()) {
       topic
@@ -176,9 +206,7 @@ public final class TopicProtection {
                         : name.equals(POLICY)
                             && (changes(name) || RETENTIONS.stream().anyMatch(this::falls))
                             && !SettingValues.areSame(name, planned, next);
-                if (deletesMore
-                    && !had.getOrDefault(topic.name(), Map.of()).containsKey(name)
-                    && !notDeleted.contains(topic.name() + "/" + name)) {
+                if (deletesMore && !own.contains(topic.name() + "/" + name)) {
                   unprotected.add(
                       "topic %s would inherit %s=%s instead of %s, and could lose records"
                           .formatted(topic.name(), name, next, planned));

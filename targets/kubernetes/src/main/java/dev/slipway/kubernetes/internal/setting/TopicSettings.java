@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.TopicDefaults;
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
@@ -14,6 +15,7 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,12 +78,7 @@ public final class TopicSettings {
       ClusterAdmin admin,
       DeploymentAnnotations notes) {
     return compare(
-        notes.admission().updateScope(),
-        deployed,
-        plan,
-        topics,
-        admin,
-        notes.read(AnnotationKey.TOPIC_SETTINGS));
+        notes.admission(), deployed, plan, topics, admin, notes.read(AnnotationKey.TOPIC_SETTINGS));
   }
 
   /**
@@ -90,12 +87,13 @@ public final class TopicSettings {
    * @param recorded the settings that earlier calls have yet to delete, as {@code topic/setting}
    */
   public static Comparison compare(
-      UpdateScope scope,
+      WriteAdmission admission,
       ClusterSpec deployed,
       ClusterPlan plan,
       List<TopicPlan> topics,
       ClusterAdmin admin,
       Set<String> recorded) {
+    UpdateScope scope = admission.updateScope();
     Set<String> leftOut = leftOut(deployed, plan);
     leftOut.addAll(recorded);
     Map<String, Set<String>> removed = new HashMap<>(byTopic(leftOut));
@@ -109,7 +107,12 @@ public final class TopicSettings {
       }
       read.put(topic.name(), names);
     }
-    Map<String, TopicState> states = admin.topics(read);
+    KeptSettings kept = new KeptSettings(admin, admission);
+    Map<String, TopicState> states = kept.read(topics, read);
+    for (TopicPlan topic : topics) {
+      removed.computeIfPresent(
+          topic.name(), (same, names) -> deletable(topic, names, states, kept));
+    }
     Map<String, String> dynamic = new HashMap<>();
     for (TopicState state : states.values()) {
       state
@@ -122,9 +125,19 @@ public final class TopicSettings {
               });
     }
     TopicScope.Selection selection =
-        TopicScope.of(scope, Optional.of(deployed)).select(topics, states);
+        TopicScope.of(scope, Optional.of(deployed)).select(kept.ofTopics(topics, states), states);
     return new Comparison(
         TopicState.deltas(selection.topics(), states, removed), dynamic, selection);
+  }
+
+  /** Returns those of some settings that a topic neither has in its plan nor keeps. */
+  private static Set<String> deletable(
+      TopicPlan topic, Set<String> names, Map<String, TopicState> states, KeptSettings kept) {
+    TopicState state = states.get(topic.name());
+    return names.stream()
+        .filter(name -> !topic.settings().containsKey(name))
+        .filter(name -> state == null || !kept.keeps(topic.name(), state, name, Optional.empty()))
+        .collect(toSet());
   }
 
   /** Removes the record of the settings that are to be deleted from some topics. */
@@ -167,11 +180,23 @@ public final class TopicSettings {
     Map<String, Set<String>> removed = byTopic(leftOut);
     Map<String, Map<String, Optional<String>>> changes = new TreeMap<>();
     // A topic that is left out stays as it is.
-    for (TopicPlan topic : topics) {
-      if (removed.containsKey(topic.name())) {
-        Map<String, Optional<String>> values = new TreeMap<>();
-        topic.settings().forEach((name, value) -> values.put(name, Optional.of(value)));
-        removed.get(topic.name()).forEach(name -> values.put(name, Optional.empty()));
+    List<TopicPlan> affected =
+        topics.stream().filter(topic -> removed.containsKey(topic.name())).toList();
+    Map<String, Set<String>> read = new HashMap<>();
+    affected.forEach(topic -> read.put(topic.name(), Set.copyOf(Retentions.OF_TOPICS)));
+    KeptSettings kept = new KeptSettings(admin, notes.admission());
+    Map<String, TopicState> states = kept.read(affected, read);
+    List<TopicPlan> remaining = kept.ofTopics(affected, states);
+    for (int index = 0; index < affected.size(); index++) {
+      TopicPlan topic = affected.get(index);
+      Map<String, Optional<String>> values = new TreeMap<>();
+      deletable(topic, removed.getOrDefault(topic.name(), Set.of()), states, kept)
+          .forEach(name -> values.put(name, Optional.empty()));
+      if (!values.isEmpty()) {
+        remaining
+            .get(index)
+            .settings()
+            .forEach((name, value) -> values.put(name, Optional.of(value)));
         changes.put(topic.name(), values);
       }
     }

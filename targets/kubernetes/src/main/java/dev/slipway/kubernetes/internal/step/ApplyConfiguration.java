@@ -20,6 +20,7 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationK
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.UnfinishedMarker;
+import dev.slipway.kubernetes.internal.setting.KeptVolumes;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import java.util.List;
@@ -92,14 +93,20 @@ final class ApplyConfiguration implements DeploymentStep {
         && plan.quorum() instanceof QuorumPlan.Kraft) {
       deployed.ifPresent(before -> BrokerConfigurator.recordFeatures(before, notes));
     }
+    BrokerConfigurator.recordHold(
+        plan, context.target().options().transition().holdsBeforeFinalizing(), notes);
+    Set<String> requested = notes.admission().handChanges().words();
+    notes.write(AnnotationKey.REQUESTED, requested);
     ZooKeeperResizer.begin(plan.spec(), deployed, notes);
     StateWriter.of(context).applyObjects(difference);
     if (deployed.isEmpty()) {
       // The marker of a new state changes its field manager, so that the next apply keeps it.
       notes.write(AnnotationKey.UNFINISHED, Set.of("true"));
       difference.settings().recordRemovedSettings(notes);
+      notes.write(AnnotationKey.REQUESTED, requested);
       new UnfinishedMarker(writer, plan).set();
     }
+    KeptVolumes.forget(writer, difference.observed());
     NodeRacks.of(context.target(), plan).ifPresent(NodeRacks::update);
     BrokersWithData.keep(writer, difference);
     for (WorkloadPlan nodes : DataValidation.of(plan)) {

@@ -6,7 +6,9 @@ import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -26,10 +28,14 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationK
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.SkippedEntities;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.KeptSettings;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
+import dev.slipway.kubernetes.internal.setting.RunningVersions;
 import dev.slipway.kubernetes.internal.setting.TopicScope;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +133,10 @@ public final class BrokerConfigurator {
     PlannedSettings settings = new PlannedSettings(difference.rendered());
     if (started) {
       running.prepareRestarts(settings, notes);
-      Set<String> outdated = new TreeSet<>(running.update(settings.live()));
+      Set<String> outdated =
+          new TreeSet<>(
+              running.update(
+                  new KeptSettings(admin, notes.admission()).ofBrokers(settings.live())));
       Map<String, List<Delta>> reported = settings.outdated(admin, broker -> true);
       outdated.addAll(reported.keySet());
       outdated.removeAll(restarted);
@@ -154,6 +163,8 @@ public final class BrokerConfigurator {
       // Topics give up their former values only when every broker has the new defaults.
       TopicSettings.deleteLeftOut(plan, admin, notes);
       ensureTopics(admin, existing, moved);
+      notes.write(
+          AnnotationKey.REQUESTED, notes.admission().handChanges().requested().removedDenials());
       reportLeaderless(admin);
     }
     return List.of();
@@ -182,6 +193,18 @@ public final class BrokerConfigurator {
     }
   }
 
+  /** Stores whether a deployment leaves an upgrade or a migration before its finalization. */
+  static void recordHold(ClusterPlan plan, boolean holds, DeploymentAnnotations notes) {
+    KafkaSpec kafka = plan.spec().kafka();
+    Set<String> used = notes.read(AnnotationKey.FEATURES);
+    boolean isUnfinalized =
+        plan.spec().migration().isPresent()
+            || (plan.quorum() instanceof QuorumPlan.Kraft
+                ? !used.isEmpty() && !used.containsAll(features(plan.spec()))
+                : !BrokerProtocol.of(kafka).equals(BrokerProtocol.of(kafka.version())));
+    notes.write(AnnotationKey.HELD, holds && isUnfinalized ? Set.of("true") : Set.of());
+  }
+
   /** Marks features as pending, so that the next deployment retries after a failure. */
   private static Set<String> pending(Set<String> features) {
     return Stream.concat(features.stream(), Stream.of(PENDING)).collect(Collectors.toSet());
@@ -207,6 +230,15 @@ public final class BrokerConfigurator {
    */
   private void finishUpgrade(ClusterAdmin admin) {
     Optional<BrokerProtocol> specified = BrokerProtocol.of(plan.spec().kafka());
+    if (holdsBeforeFinalizing && notes.read(AnnotationKey.FEATURES).isEmpty()) {
+      // The state of the cluster was deleted, and with it the record of its features.
+      RunningVersions.unfinalized(plan, admin, false)
+          .ifPresent(
+              used -> {
+                notes.write(AnnotationKey.FEATURES, Set.of(used.toString()));
+                recordHold(plan, true, notes);
+              });
+    }
     if (holdsBeforeFinalizing || specified.isEmpty()) {
       return;
     }
@@ -261,8 +293,15 @@ public final class BrokerConfigurator {
     skipped.addAll(selection.skipped(), tracker);
     TopicState.deltas(selection.topics(), existing, Map.of())
         .forEach(delta -> names.add(delta.subject().name()));
-    List<TopicPlan> differing =
+    List<TopicPlan> selected =
         selection.topics().stream().filter(topic -> names.contains(topic.name())).toList();
+    // Moves of replicas may have taken hours since the topics were read.
+    Map<String, Set<String>> read = new HashMap<>();
+    selected.stream()
+        .filter(topic -> !Collections.disjoint(topic.settings().keySet(), Retentions.OF_TOPICS))
+        .forEach(topic -> read.put(topic.name(), topic.settings().keySet()));
+    KeptSettings kept = new KeptSettings(admin, notes.admission());
+    List<TopicPlan> differing = kept.ofTopics(selected, kept.read(selected, read));
     throttle.keep(
         admin.replicas(),
         differing.stream().map(TopicPlan::name).toList(),

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -23,6 +24,7 @@ import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,9 +168,15 @@ public final class BrokerDecommission {
           } while (!moves.isEmpty());
           List<Integer> serving = new ArrayList<>(leaving);
           serving.retainAll(replicas.racks().keySet());
-          admin
-              .forgetOwnSettings(serving, tracker.left())
-              .forEach(refusal -> tracker.report("drain", refusal));
+          // These brokers have no records any more.
+          target
+              .admission()
+              .whileUndoing(
+                  Acceptance.changing(delta -> delta.subject() instanceof Subject.Settings),
+                  () ->
+                      admin
+                          .forgetOwnSettings(serving, tracker.left())
+                          .forEach(refusal -> tracker.report("drain", refusal)));
           tracker.report(
               "drain", "all partitions have moved off " + NameList.of("broker", leaving));
         });

@@ -15,6 +15,7 @@ import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.KeptSettings;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import dev.slipway.kubernetes.internal.setting.RunningVersions;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
@@ -92,7 +93,11 @@ final class ConfigureBrokers implements DeploymentStep {
     PlannedSettings planned = new PlannedSettings(cluster.difference().rendered());
     DynamicBrokerConfigs configs =
         new DynamicBrokerConfigs(cluster.plan(), admin, cluster.context().tracker());
-    return configs.others(planned.live()).isEmpty()
+    return configs
+            .others(
+                new KeptSettings(admin, cluster.context().target().admission())
+                    .ofBrokers(planned.live()))
+            .isEmpty()
         && configs.hiding(planned.byRestart()).isEmpty()
         && planned.outdated(admin, broker -> true).isEmpty();
   }

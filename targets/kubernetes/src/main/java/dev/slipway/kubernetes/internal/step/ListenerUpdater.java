@@ -16,11 +16,14 @@ import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.setting.KeptSettings;
 import dev.slipway.kubernetes.render.DynamicSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -216,7 +219,8 @@ public final class ListenerUpdater {
 
   /**
    * Removes the dynamic configuration of brokers before a deletion that keeps their metadata.
-   * Otherwise, later brokers with the same ids would use it.
+   * Otherwise, later brokers with the same ids would use it. A retention or a cleanup policy stays
+   * if records depend on it.
    */
   public void deleteDynamicConfig(ClusterPlan plan) {
     try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
@@ -224,12 +228,41 @@ public final class ListenerUpdater {
           access,
           admin -> {
             new DynamicListeners(access, admin, tracker).deleteDynamicConfig();
-            new DynamicBrokerConfigs(plan, admin, tracker).delete(DynamicSettings.of(plan).names());
+            Map<String, String> files = plan.brokers().get(0).config().values();
+            Set<String> kept = new KeptSettings(admin, target.admission()).protecting(files);
+            Set<String> names = new TreeSet<>(DynamicSettings.of(plan).names());
+            names.removeAll(kept);
+            new DynamicBrokerConfigs(plan, admin, tracker).delete(names);
+            if (!kept.isEmpty()) {
+              tracker.report(
+                  "delete",
+                  "these dynamic settings stay, since the brokers would delete records without them: "
+                      + String.join(", ", kept));
+            }
           });
     } catch (IllegalStateException e) {
       tracker.report(
           "advertise",
           "the brokers' dynamic configuration can't be removed, so a later cluster with this metadata inherits it: "
+              + e.getMessage());
+    }
+  }
+
+  /**
+   * Stores the defaults that running brokers have only from their former files, before a deletion
+   * that keeps their records.
+   */
+  public void keepDefaults(ClusterPlan plan) {
+    try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
+      sendRequests(
+          access,
+          admin ->
+              ProtectTopics.keepDefaults(
+                  plan, plan.brokers().get(0).config().values(), admin, target, tracker));
+    } catch (IllegalStateException e) {
+      tracker.warn(
+          "delete",
+          "the retention of the running brokers can't be read, so a later cluster on these volumes has that of its specification: "
               + e.getMessage());
     }
   }

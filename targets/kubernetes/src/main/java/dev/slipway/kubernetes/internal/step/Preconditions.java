@@ -39,6 +39,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.setting.KeptVolumes;
 import dev.slipway.kubernetes.internal.setting.RunningVersions;
 import dev.slipway.kubernetes.internal.setting.TopicProtection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -280,6 +281,8 @@ public final class Preconditions {
             running.spec(),
             new DeploymentAnnotations(target, plan)
                 .read(DeploymentAnnotations.AnnotationKey.TOPIC_SETTINGS));
+      } else {
+        KeptVolumes.read(difference.observed()).ifPresent(protection::requireSafeStart);
       }
     } else if (difference.changesImage()) {
       requests.run(

@@ -181,7 +181,7 @@ public final class SecurityUpdater {
    * @param logsIn whether the brokers have the planned listeners, so that passwords can be checked
    */
   public List<Delta> userChanges(KubernetesAccess access, ClusterAdmin admin, boolean logsIn) {
-    return admin.userChanges(scope.restrict(users(store.read(), access)), logsIn);
+    return admin.userChanges(annotations.admission().restrict(users(store.read(), access)), logsIn);
   }
 
   /**
@@ -225,7 +225,7 @@ public final class SecurityUpdater {
           reload(former, access, admin);
           new CertificateReloader(plan, access, admin).deleteStoredPaths();
           AcceptedPasswords users = beginChange(access);
-          admin.ensureUsers(scope.restrict(users), tracker.left());
+          admin.ensureUsers(annotations.admission().restrict(users), tracker.left());
           annotations.write(AnnotationKey.PASSWORDS, users.recordedWith(scope::hasPrincipal));
           registerTemporaryListeners(access, admin);
           return true;
@@ -241,7 +241,7 @@ public final class SecurityUpdater {
   void updatePermissions(KubernetesAccess access) {
     recordPrincipals();
     try (ClusterAdmin admin = access.admin()) {
-      admin.ensurePermissions(scope.restrict(beginChange(access)));
+      admin.ensurePermissions(annotations.admission().restrict(beginChange(access)));
       tracker.report(
           "security", "the permissions are set, without waiting for the rest of the deployment");
     } catch (IllegalStateException e) {

@@ -11,7 +11,6 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.RetryLoop;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
-import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
@@ -95,7 +94,7 @@ public final class Takeover {
                 .map(set -> target.client().resource(set).get())
                 .allMatch(set -> set == null || Ownership.isOf(spec.name(), set));
     return (isAdopted
-            ? Review.diff(takeover.plan().spec(), target)
+            ? ClusterDeployer.diff(takeover.plan().spec(), target)
             : takeover.changes(target.providers().json()))
         .toChanges();
   }

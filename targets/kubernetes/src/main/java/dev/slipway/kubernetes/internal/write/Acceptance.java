@@ -25,19 +25,6 @@ public interface Acceptance {
     return effect -> false;
   }
 
-  /**
-   * Returns the acceptance of a deployment without an approval, whose caller asks for everything
-   * that the specification has. It deletes no topic, claim or namespace, and forces no election.
-   */
-  static Acceptance ofSpecification() {
-    Acceptance inKafka = effect -> effect instanceof Effect.Value value && !value.deletesTopic();
-    return inKafka
-        .or(Effect.Expansion.class::isInstance)
-        .or(of(KafkaWrite.Kind.FEATURES))
-        .or(of(KafkaWrite.Kind.ZNODES))
-        .or(deleting(object -> !holdsData(object)));
-  }
-
   /** Returns the acceptance of one kind of request to Kafka. */
   static Acceptance of(KafkaWrite.Kind kind) {
     return new Effect.Operation(kind)::equals;

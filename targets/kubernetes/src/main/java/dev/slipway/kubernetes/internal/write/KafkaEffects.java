@@ -3,11 +3,15 @@ package dev.slipway.kubernetes.internal.write;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,14 +23,39 @@ final class KafkaEffects {
 
   static List<Effect> of(KafkaWrite write) {
     return switch (write.kind()) {
-      case VALUES -> write.deltas().stream().flatMap(KafkaEffects::of).toList();
+      case VALUES -> ofValues(write);
       case FEATURES, UNCLEAN_ELECTION, ZNODES -> List.of(new Effect.Operation(write.kind()));
       case ROLES -> List.of();
     };
   }
 
-  private static Stream<Effect> of(Delta delta) {
-    Effect.Value value = new Effect.Value(delta, risks(delta));
+  private static List<Effect> ofValues(KafkaWrite write) {
+    Map<List<Object>, Delta> effective = new HashMap<>();
+    write
+        .effective()
+        .forEach(change -> effective.put(List.of(change.subject(), change.path()), change));
+
+    List<Effect> effects = new ArrayList<>();
+    for (Delta delta : write.deltas()) {
+      Delta known = effective.remove(List.of(delta.subject(), delta.path()));
+      of(known == null ? new Effect.Value(delta, risks(delta)) : rated(known, delta.after()))
+          .forEach(effects::add);
+    }
+    // The other deletions concern settings that had no value of their own when they were compared.
+    effective.values().forEach(known -> of(rated(known, Optional.empty())).forEach(effects::add));
+    return effects;
+  }
+
+  /** Returns a written value with the risk that follows from the effective values. */
+  private static Effect.Value rated(Delta effective, Optional<String> written) {
+    return new Effect.Value(
+        new Delta(
+            effective.subject(), effective.path(), effective.before(), written, effective.reason()),
+        Retentions.deletesRecords(effective) ? Set.of(RiskCode.DELETED_RECORDS) : Set.of());
+  }
+
+  private static Stream<Effect> of(Effect.Value value) {
+    Delta delta = value.delta();
     return value.deletesTopic()
             || value.deletesAccess()
             || (!value.risks().isEmpty() && !followsBrokers(delta))

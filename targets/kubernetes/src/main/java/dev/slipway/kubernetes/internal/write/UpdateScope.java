@@ -2,8 +2,7 @@ package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
-import dev.slipway.core.internal.user.ScopedUsers;
-import dev.slipway.core.probe.UserUpdate;
+import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
@@ -60,11 +59,6 @@ public record UpdateScope(
     return users.map(some -> some.principals().contains(principal)).orElse(true);
   }
 
-  /** Returns an update that compares and changes only the users in this scope. */
-  public UserUpdate restrict(UserUpdate all) {
-    return users.<UserUpdate>map(some -> new ScopedUsers(all, some.principals())).orElse(all);
-  }
-
   /**
    * Checks a change in Kafka. A change of nodes may move the replicas of any topic, and a move
    * needs the throttle of the brokers.
@@ -76,6 +70,11 @@ public record UpdateScope(
     }
     if (subject instanceof Subject.Settings) {
       return objects.isEmpty() || THROTTLE_RATES.contains(delta.path());
+    }
+    if (subject instanceof Subject.Quotas && !subject.name().startsWith(USER)) {
+      return users
+          .map(some -> some.principals().stream().anyMatch(QuotaEntity::isWord))
+          .orElse(true);
     }
     return users.isEmpty()
         || (subject.name().startsWith(USER)

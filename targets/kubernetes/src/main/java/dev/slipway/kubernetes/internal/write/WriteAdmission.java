@@ -1,17 +1,22 @@
 package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.user.ScopedUsers;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.probe.UserUpdate;
 import dev.slipway.core.problem.ApplyException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -25,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>if the call doesn't hold the Lease, or hasn't renewed it recently;
  *   <li>if its object is outside the namespaces of the cluster that the caller has named;
  *   <li>if it changes something outside the {@link UpdateScope};
- *   <li>if it has an {@link Effect} that the call hasn't accepted.
+ *   <li>if it has an {@link Effect} that the call hasn't accepted;
+ *   <li>if it undoes one of the {@link HandChanges} that stay.
  * </ul>
  *
  * <p>A call begins without the Lease, with the namespace of the brokers, and with no accepted
@@ -39,6 +45,7 @@ public final class WriteAdmission implements KafkaAdmission {
   private volatile Acceptance accepted = Acceptance.nothing();
   private volatile Acceptance undone = Acceptance.nothing();
   private volatile UpdateScope updateScope = UpdateScope.ALL;
+  private volatile Optional<HandChanges> handChanges = Optional.empty();
   private final WriteLog log = new WriteLog();
 
   /** The deletions of the settings that this call has written with the value that they had. */
@@ -103,6 +110,22 @@ public final class WriteAdmission implements KafkaAdmission {
     return updateScope;
   }
 
+  /** Sets what the call does with changes by hand. Without it, the call removes no DENY ACL. */
+  public void setHandChanges(HandChanges decisions) {
+    handChanges = Optional.of(decisions);
+  }
+
+  public HandChanges handChanges() {
+    return handChanges.orElseGet(HandChanges::unrequested);
+  }
+
+  /**
+   * Returns an update that changes only the users in the scope, and leaves the denials that stay.
+   */
+  public UserUpdate restrict(UserUpdate all) {
+    return new ScopedUsers(all, updateScope::hasPrincipal, handChanges()::keeps);
+  }
+
   /** Returns what the admitted requests change. */
   public WriteLog log() {
     return log;
@@ -157,6 +180,25 @@ public final class WriteAdmission implements KafkaAdmission {
                     Delta.of(delta.subject(), delta.path(), delta.before().orElse(null), null)));
     requireLease();
     log.add(write);
+    write.effective().stream().filter(Retentions::deletesRecords).forEach(handChanges()::noteMade);
+  }
+
+  /**
+   * Checks that an effect removes no denial, and deletes no records, against the caller's request.
+   */
+  private boolean isRequested(Effect effect) {
+    if (!(effect instanceof Effect.Value value)) {
+      return true;
+    }
+    Delta delta = value.delta();
+    if (delta.subject() instanceof Subject.Acl entry) {
+      return !entry.acl().isDenied()
+          || delta.after().isPresent()
+          || handChanges().permitsRemoval(entry.acl());
+    }
+    return !value.deletesRecords()
+        || Retentions.settingOf(delta.subject(), delta.path()).isEmpty()
+        || handChanges.map(decisions -> decisions.permitsLoss(delta)).orElse(true);
   }
 
   /** Checks for the deletion of a value that has only protected a topic during this call. */
@@ -223,7 +265,9 @@ public final class WriteAdmission implements KafkaAdmission {
 
   private void requireAccepted(List<Effect> effects) {
     Acceptance ofCall = accepted;
-    Acceptance now = undone.or(effect -> ofCall.covers(effect) && updateScope.permits(effect));
+    Acceptance now =
+        undone.or(
+            effect -> ofCall.covers(effect) && updateScope.permits(effect) && isRequested(effect));
     List<Effect> refused = effects.stream().filter(effect -> !now.covers(effect)).toList();
     if (!refused.isEmpty()) {
       // Another holder of the Lease may be the reason why the values differ.

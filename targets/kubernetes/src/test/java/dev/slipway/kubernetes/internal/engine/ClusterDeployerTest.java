@@ -14,7 +14,6 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.internal.access.Until;
-import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -71,7 +70,7 @@ class ClusterDeployerTest {
             .kafka(kafka -> kafka.brokers(1).storage(StorageSpec.persistent("1Gi")))
             .build();
 
-    assertThatThrownBy(() -> Review.diff(withVolumes, context(withVolumes)))
+    assertThatThrownBy(() -> ClusterDeployer.diff(withVolumes, context(withVolumes)))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
         .hasMessageContaining("StatefulSet ephemeral/ephemeral-broker: The storage can't change");
@@ -95,7 +94,10 @@ class ClusterDeployerTest {
              "spec": {"publishNotReadyAddresses": false}}
             """);
 
-    assertThat(Review.diff(spec("contested"), context(spec("contested"))).toChanges().changes())
+    assertThat(
+            ClusterDeployer.diff(spec("contested"), context(spec("contested")))
+                .toChanges()
+                .changes())
         .filteredOn(change -> change.action() == Action.REFUSE)
         .singleElement()
         .satisfies(
@@ -164,7 +166,7 @@ class ClusterDeployerTest {
     List<String> ofDiff =
         LoggedWarnings.during(
             () ->
-                assertThat(Review.diff(spec, context(spec)).warnings())
+                assertThat(ClusterDeployer.diff(spec, context(spec)).warnings())
                     .extracting(Problem::place)
                     .containsExactly("kafka.settings[num.io.thread]"));
     List<String> ofDeployment =

@@ -364,27 +364,6 @@ class WriteAdmissionTest {
   }
 
   @Test
-  void deletesNoDataForSpecification() {
-    admission.accept(Acceptance.ofSpecification());
-
-    assertThat(
-            List.of(
-                delete(claim("prod")),
-                delete(namespace("prod")),
-                delete(kafkaTopic(Map.of())),
-                write(Delta.of(ORDERS, Subject.Topic.WHOLE, "orders", null)),
-                send(KafkaWrite.Kind.UNCLEAN_ELECTION)))
-        .containsOnly(NOT_LISTED);
-    assertThat(
-            List.of(
-                delete(configMap("prod")),
-                delete(kafkaTopic(Map.of("strimzi.io/managed", "false"))),
-                write(retention(-1, 1000)),
-                send(KafkaWrite.Kind.FEATURES)))
-        .containsOnly(ADMITTED);
-  }
-
-  @Test
   void namesRefusedChangeAndItsRisk() {
     assertThatThrownBy(
             () ->
@@ -443,7 +422,7 @@ class WriteAdmissionTest {
 
   @Test
   void recordsOnlyAdmittedChanges() {
-    admission.accept(Acceptance.ofSpecification());
+    admission.accept(Acceptance.deleting(object -> !Acceptance.holdsData(object)));
     admission.release(() -> {});
     List<String> calls = new ArrayList<>();
     admission.runPlugIn(() -> calls.add("plug-in"));

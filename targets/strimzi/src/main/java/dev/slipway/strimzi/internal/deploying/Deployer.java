@@ -161,7 +161,13 @@ public final class Deployer implements AutoCloseable {
             lease.takeInTurn(tracker);
             return lease;
           });
-      target.admission().accept(Acceptance.ofSpecification());
+      target
+          .admission()
+          .accept(
+              Acceptance.deleting(object -> !Acceptance.holdsData(object))
+                  // Replicas leave the brokers that are removed. The operator makes all other
+                  // changes in Kafka.
+                  .or(Acceptance.changing(delta -> delta.path().equals(Subject.Topic.REPLICAS))));
       ResourceDifference difference;
       Resource state =
           new ResourceRenderer(spec, offline, client.api())

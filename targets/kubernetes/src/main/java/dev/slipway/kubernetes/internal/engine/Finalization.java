@@ -1,0 +1,42 @@
+package dev.slipway.kubernetes.internal.engine;
+
+import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.model.KraftSpec;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whether an update finalizes an upgrade or a migration. An accepted risk alone never does.
+ */
+final class Finalization {
+
+  /** The word in the marker of an unfinished update whose caller has asked for the finalization. */
+  static final String REQUESTED = "finalize";
+
+  private Finalization() {}
+
+  /**
+   * Checks whether the function of an update asks for it, or the update continues one that has.
+   *
+   * @param stored the stored specification, which may be a stage of the current one
+   * @param marker the marker of an unfinished update; empty if there is none
+   */
+  static boolean isRequested(
+      ClusterSpec stored, ClusterSpec current, ClusterSpec next, Set<String> marker) {
+    if (next.equals(current)) {
+      // With ZooKeeper, the current specification is the last stage that the update has asked for.
+      return marker.contains(REQUESTED) || (!marker.isEmpty() && !usesKraft(stored));
+    }
+    Optional<BrokerProtocol> before = BrokerProtocol.of(current.kafka());
+    Optional<BrokerProtocol> after = BrokerProtocol.of(next.kafka());
+    return (usesKraft(next) && !usesKraft(current))
+        || !next.migration().equals(current.migration())
+        || (before.isPresent() && after.isPresent() && after.get().compareTo(before.get()) > 0);
+  }
+
+  private static boolean usesKraft(ClusterSpec spec) {
+    return spec.quorum() instanceof KraftSpec || spec.quorum() instanceof CombinedKraft;
+  }
+}

@@ -1,0 +1,109 @@
+package dev.slipway.kubernetes.internal.session;
+
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.core.problem.Severity;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Completes the advice for a cluster whose upgrade is held. Much advice ends with a deployment,
+ * which would finalize that upgrade.
+ */
+public final class HeldUpgrade {
+
+  private static final String FINDING = "An upgrade or a migration of this cluster is held.";
+  private static final String FIX =
+      "deploy with holdBeforeFinalizing() of the target, unless you want to finalize it";
+
+  private HeldUpgrade() {}
+
+  private static boolean isStoredIn(ConfigMap state) {
+    return !AnnotationKey.HELD.of(state).isEmpty();
+  }
+
+  /** Returns the line that follows advice; empty if nothing is held. */
+  public static String line(Optional<ConfigMap> state) {
+    return state
+        .filter(HeldUpgrade::isStoredIn)
+        .map(held -> "\n  " + FINDING + " So " + FIX + ".")
+        .orElse("");
+  }
+
+  /** Returns warnings, followed by one about the hold if they may advise a deployment. */
+  public static List<Problem> after(List<Problem> warnings, TargetContext target) {
+    Problem hold =
+        new Problem(ProblemCode.PART_SKIPPED, Severity.WARNING, "kafka.version", "", FINDING, FIX);
+    return warnings.stream().anyMatch(warning -> warning.code() == ProblemCode.PART_SKIPPED)
+            && !read(target).isEmpty()
+        ? Stream.concat(warnings.stream(), Stream.of(hold)).toList()
+        : warnings;
+  }
+
+  /** Runs a call, and adds the {@link #line} to its failure. */
+  public static <T> T advising(TargetContext target, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (ApplyException | NotReadyException e) {
+      String line = mayAdviseDeployment(e.code()) ? read(target) : "";
+      throw line.isEmpty() || String.valueOf(e.getMessage()).contains(line) ? e : withLine(e, line);
+    }
+  }
+
+  /** Checks a failure. After the others, the API server isn't asked again. */
+  private static boolean mayAdviseDeployment(FailureCode code) {
+    return switch (code) {
+      case TARGET_UNAVAILABLE,
+          API_SERVER_ERROR,
+          UNAUTHORIZED,
+          INTERRUPTED,
+          NOT_FINISHED,
+          NEWER_STATE,
+          INVALID_SPECIFICATION ->
+          false;
+      default -> true;
+    };
+  }
+
+  private static String read(TargetContext target) {
+    try {
+      return target.cluster().equals(ClusterRef.NONE)
+          ? ""
+          : line(target.cluster().state(target.client()));
+    } catch (KubernetesClientException | ProvisioningException unreadable) {
+      // A deployment couldn't read the state either.
+      return "";
+    }
+  }
+
+  private static ProvisioningException withLine(ProvisioningException failure, String line) {
+    String message = String.valueOf(failure.getMessage());
+    ProvisioningException copy;
+    if (failure instanceof NotReadyException notReady) {
+      int nodes =
+          String.valueOf(
+                  new NotReadyException(failure.code(), "", notReady.failures()).getMessage())
+              .length();
+      copy =
+          new NotReadyException(
+              failure.code(),
+              message.substring(0, message.length() - nodes) + line,
+              notReady.failures());
+    } else {
+      copy = new ApplyException(failure.code(), message + line);
+    }
+    copy.initCause(failure.getCause());
+    copy.setStackTrace(failure.getStackTrace());
+    Stream.of(failure.getSuppressed()).forEach(copy::addSuppressed);
+    return copy;
+  }
+}
