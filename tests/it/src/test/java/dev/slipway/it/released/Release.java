@@ -13,7 +13,8 @@ public enum Release {
   SECOND("96d3dd9f"),
   THIRD("0b777082"),
   FOURTH("9d6b7584"),
-  FIFTH("ef088c69");
+  FIFTH("ef088c69"),
+  SIXTH("f4ef7505");
 
   private final String commit;
 

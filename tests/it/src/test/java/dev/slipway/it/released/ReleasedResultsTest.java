@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.probe.VerificationReport;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.ManagedClusterStatus;
 import dev.slipway.kubernetes.change.ChangedValue;
@@ -15,13 +17,14 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the results which a service has stored as JSON can be read, and lose no value. */
@@ -37,8 +40,9 @@ class ReleasedResultsTest {
           "status", ManagedClusterStatus.class,
           "verification", VerificationReport.class);
 
-  static List<Path> files() {
-    return Release.FIFTH.files("results");
+  static Stream<Path> files() {
+    return Stream.of(Release.FIFTH, Release.SIXTH)
+        .flatMap(release -> release.files("results").stream());
   }
 
   static <T> T read(String name, Class<T> type) throws IOException {
@@ -72,6 +76,19 @@ class ReleasedResultsTest {
                 "Topic orders", "retention.ms", Optional.of("-1"), Optional.of("1000")));
     assertThat(changes.toString()).contains("retention.ms", "queued.max.requests");
     assertThat(changes.explain()).contains("shop-broker-2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "changes-skipped, PART_SKIPPED, PLAN-160",
+    "changes-large-amount, AMOUNT_TOO_LARGE, PLAN-161"
+  })
+  void keepsWarningsOfChanges(String name, ProblemCode code, String id) throws IOException {
+    Changes changes =
+        PLAIN.readValue(Release.SIXTH.resolve("results/" + name + ".json").toFile(), Changes.class);
+
+    assertThat(changes.warnings()).extracting(Problem::code).contains(code);
+    assertThat(code.id()).isEqualTo(id);
   }
 
   @Test

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.core.json.SpecJson;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that the JSON Schema accepts the documents that the released one accepts. */
+/** Tests that the JSON Schema accepts the documents that the released ones accept. */
 class ReleasedSchemaTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String SAMPLE =
@@ -21,9 +23,10 @@ class ReleasedSchemaTest {
        'allOf': [{'if': {'const': 'a'}, 'then': {'$ref': 'A'}}]}
       """;
 
-  @Test
-  void addsNoRestriction() throws IOException {
-    JsonNode released = JSON.readTree(Release.FIFTH.resolve("cluster-spec.schema.json").toFile());
+  @ParameterizedTest
+  @EnumSource(names = {"FIFTH", "SIXTH"})
+  void addsNoRestriction(Release release) throws IOException {
+    JsonNode released = JSON.readTree(release.resolve("cluster-spec.schema.json").toFile());
 
     assertThat(released.path("definitions")).hasSizeGreaterThan(40);
     assertThat(SchemaRestrictions.between(released, JSON.readTree(SpecJson.schema())))

@@ -36,6 +36,7 @@ class ReleasedSpecsTest {
     specs.putAll(ReleasedLayoutSpecs.all());
     specs.putAll(ReleasedOriginSpecs.all());
     specs.putAll(ReleasedServiceSpecs.all());
+    specs.putAll(ReleasedUpdateSpecs.all());
     return specs;
   }
 
@@ -61,6 +62,16 @@ class ReleasedSpecsTest {
   @MethodSource("yamlFiles")
   void keepsMeaningOfYaml(Path file) throws IOException {
     assertThat(json.read(Files.readString(file))).isEqualTo(expected().get(name(file)));
+  }
+
+  static List<Path> filesWithExtensionsOrOtherEncoding() {
+    return Release.SIXTH.files("yaml");
+  }
+
+  @ParameterizedTest
+  @MethodSource("filesWithExtensionsOrOtherEncoding")
+  void keepsMeaningOfFile(Path file) {
+    assertThat(json.read(file)).isEqualTo(expected().get(name(file)));
   }
 
   @Test

@@ -1,7 +1,10 @@
 package dev.slipway.it.released;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.ManagedClusterStatus;
@@ -9,6 +12,8 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the status and the diff of clusters with a stored failure, an interrupted update, or
- * labels. The objects are in a real API server that runs no pods.
+ * Tests the status and the diff of clusters with a stored failure, an interrupted update, labels,
+ * or a claim that is declared empty. The objects are in a real API server that runs no pods.
  */
 @Tag("api-server")
 @Execution(ExecutionMode.SAME_THREAD)
@@ -58,6 +63,29 @@ class ReleasedStatusApiServerTest {
 
     assertThat(status.phase()).isEqualTo(ManagedClusterStatus.Phase.FAILED);
     assertThat(status.lastFailure().orElseThrow().code()).isEqualTo(FailureCode.INTERRUPTED);
+  }
+
+  @Test
+  void restartsNoPodOfStateWithVersion() throws IOException {
+    restored.create(StoredObjects.of(Release.SIXTH, "deployed"));
+
+    Changes same = target.diff(ReleasedUpdateSpecs.plain("deployed"));
+
+    assertThat(same.steps()).as("%s", same).noneMatch(step -> step.kind() == Step.Kind.RESTART);
+  }
+
+  @Test
+  void acceptsClaimThatIsDeclaredEmpty() throws IOException {
+    StoredObjects claim = StoredObjects.of(Release.SIXTH, "empty-claim");
+    ClusterSpec spec = ReleasedUpdateSpecs.plain("declared");
+    restored.create(claim);
+
+    assertThat(target.diff(spec).steps()).isNotEmpty();
+
+    API.client()
+        .resource(claim.all().get(0))
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":null}}");
+    assertThatThrownBy(() -> target.diff(spec)).satisfies(hasCode(FailureCode.DATA_AT_RISK));
   }
 
   /** Tests the digests of settings, and the keys that claims have from the cluster. */

@@ -1,14 +1,21 @@
 package dev.slipway.it.released;
 
+import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.planning.LastStage;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.io.IOException;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests the stored state that an interrupted update leaves for the next call. */
@@ -24,6 +31,39 @@ class ReleasedUpdatesTest {
         .isEqualTo(ReleasedServiceSpecs.withTeam(ReleasedServiceSpecs.teams()));
     assertThat(AnnotationKey.PENDING.of(objects.owner("shop")))
         .containsExactlyInAnyOrder("topic:returns", "user:desk");
+  }
+
+  @Test
+  void readsPlansOfInterruptedUpdates() throws IOException {
+    Map<String, UnaryOperator<ClusterSpec>> updates =
+        Map.of(
+            "pending-updates",
+                spec -> ReleasedUpdateSpecs.withTeam(ReleasedUpdateSpecs.withShortRetention(spec)),
+            "unfinished-nodes", ReleasedUpdateSpecs::withRestart,
+            "unfinished-all-users", ReleasedUpdateSpecs::withSharedOptions);
+
+    for (Map.Entry<String, UnaryOperator<ClusterSpec>> update : updates.entrySet()) {
+      assertThat(StoredObjects.of(Release.SIXTH, update.getKey()).plan("shop", providers).spec())
+          .isEqualTo(update.getValue().apply(ReleasedUpdateSpecs.secured(update.getKey())));
+    }
+  }
+
+  @Test
+  void namesWriterOfStateWithUnknownOption() throws IOException {
+    StoredObjects objects = StoredObjects.of(Release.SIXTH, "deployed");
+    ConfigMap state = objects.owner("shop");
+    assertThat(state.getMetadata().getAnnotations()).containsKey(StateVersion.ANNOTATION);
+    state.getMetadata().getAnnotations().put(StateVersion.ANNOTATION, "99.0.0");
+    assertThat(objects.plan("shop", providers).spec())
+        .isEqualTo(ReleasedUpdateSpecs.plain("deployed"));
+
+    state
+        .getData()
+        .replaceAll((key, text) -> text.replace("\"brokers\"", "\"future\": 1, \"brokers\""));
+
+    assertThatThrownBy(() -> objects.plan("shop", providers))
+        .satisfies(hasCode(FailureCode.NEWER_STATE))
+        .hasMessageContaining("99.0.0");
   }
 
   /** Tests the texts by which other processes recognize an update, and wait for it. */

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  *
  * @param all the objects
  */
-record StoredObjects(List<HasMetadata> all) implements SecretSource {
+public record StoredObjects(List<HasMetadata> all) implements SecretSource {
   /** Reads the objects of a state of a release. */
-  static StoredObjects of(Release release, String state) throws IOException {
+  public static StoredObjects of(Release release, String state) throws IOException {
     try (FileSystem zip = FileSystems.newFileSystem(release.resolve("state/objects.zip"))) {
       String json = Files.readString(zip.getPath(state + ".json"));
       return new StoredObjects(
@@ -45,7 +45,7 @@ record StoredObjects(List<HasMetadata> all) implements SecretSource {
   }
 
   /** Returns the state ConfigMap of a cluster. */
-  ConfigMap owner(String cluster) {
+  public ConfigMap owner(String cluster) {
     return find(ConfigMap.class, OwnerObject.name(cluster)).orElseThrow();
   }
 
@@ -56,7 +56,7 @@ record StoredObjects(List<HasMetadata> all) implements SecretSource {
     return OwnerObject.plan(owner, spec, providers.json(), this).orElseThrow();
   }
 
-  <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
+  public <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
     return objects(type).filter(object -> object.getMetadata().getName().equals(name)).findFirst();
   }
 
