@@ -263,12 +263,18 @@ public final class WriteAdmission implements KafkaAdmission {
     }
   }
 
+  String cluster() {
+    return scope.cluster();
+  }
+
+  /** Checks whether the call has accepted an effect. */
+  boolean accepts(Effect effect) {
+    return undone.covers(effect)
+        || (accepted.covers(effect) && updateScope.permits(effect) && isRequested(effect));
+  }
+
   private void requireAccepted(List<Effect> effects) {
-    Acceptance ofCall = accepted;
-    Acceptance now =
-        undone.or(
-            effect -> ofCall.covers(effect) && updateScope.permits(effect) && isRequested(effect));
-    List<Effect> refused = effects.stream().filter(effect -> !now.covers(effect)).toList();
+    List<Effect> refused = effects.stream().filter(effect -> !accepts(effect)).toList();
     if (!refused.isEmpty()) {
       // Another holder of the Lease may be the reason why the values differ.
       requireLease();
