@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the requests that change Kubernetes, each after its {@linkplain WriteAdmission admission}.
  * A dry run changes nothing, and needs none.
+ *
+ * <p>A request that {@linkplain EndedPods ends a pod} is refused if a {@linkplain TerminatingClaim
+ * claim of that pod is being deleted}, unless the call has accepted the deletion of that claim.
  */
 public final class KubernetesWriter {
 
@@ -72,13 +77,24 @@ public final class KubernetesWriter {
     return new KubernetesWriter(client, admission, definition, true);
   }
 
+  /**
+   * Refuses a call that is going to end these pods, if one of them would lose its volume. Call it
+   * before the first change. Each request that ends a pod is checked again.
+   */
+  public void requireKeptVolumes(List<EndedPods> ended) {
+    ClaimProtection protection = new ClaimProtection(client, admission);
+    TerminatingClaim.requireNone(
+        admission.cluster(),
+        ended.stream().flatMap(pods -> protection.lostWith(pods).stream()).distinct().toList());
+  }
+
   public <T extends HasMetadata> T create(T object) {
-    return admitted(object, List.of()).dryRun(isDryRun).create();
+    return admittedAsWhole(object, List.of()).dryRun(isDryRun).create();
   }
 
   /** Replaces an object as a whole. */
   public <T extends HasMetadata> T update(T object) {
-    return admitted(object, expansion(object)).dryRun(isDryRun).update();
+    return admittedAsWhole(object, expansion(object)).dryRun(isDryRun).update();
   }
 
   /**
@@ -87,13 +103,14 @@ public final class KubernetesWriter {
    * @param force whether fields of other field managers are overwritten
    */
   public <T extends HasMetadata> T apply(T object, boolean force) {
-    var fields = admitted(object, expansion(object)).dryRun(isDryRun).fieldManager(FIELD_MANAGER);
+    var fields =
+        admittedAsWhole(object, expansion(object)).dryRun(isDryRun).fieldManager(FIELD_MANAGER);
     return (force ? fields.forceConflicts() : fields).serverSideApply();
   }
 
   /** Applies an object like {@link #apply}. The API server refuses unknown fields. */
   public <T extends HasMetadata> T applyStrictly(T object, boolean force) {
-    return admitted(object, expansion(object))
+    return admittedAsWhole(object, expansion(object))
         .patch(
             context(PatchType.SERVER_SIDE_APPLY)
                 .withFieldManager(FIELD_MANAGER)
@@ -125,6 +142,7 @@ public final class KubernetesWriter {
   private <T extends HasMetadata> T merge(
       T object, Map<String, ?> patch, PatchContext.Builder context) {
     String json = client.getKubernetesSerialization().asJson(patch);
+    EndedPods.byPatchOf(object, patch).ifPresent(this::protectVolumes);
     return admitted(object, patch.containsKey("spec") ? expansion(object) : List.of())
         .patch(context.build(), json);
   }
@@ -175,12 +193,19 @@ public final class KubernetesWriter {
 
   /** Deletes an object with a grace period. */
   public void delete(HasMetadata object, long graceSeconds) {
-    admittedForDeletion(object).dryRun(isDryRun).withGracePeriod(graceSeconds).delete();
+    Optional<EndedPods> ended =
+        EndedPods.byDeletionOf(object).map(pods -> graceSeconds == 0 ? pods.forced() : pods);
+    admittedForDeletion(object, ended).dryRun(isDryRun).withGracePeriod(graceSeconds).delete();
   }
 
   /** Deletes an object with a policy for the objects that it owns. */
   public void delete(HasMetadata object, DeletionPropagation propagation) {
-    admittedForDeletion(object).dryRun(isDryRun).withPropagationPolicy(propagation).delete();
+    // Only a StatefulSet is ever deleted without its pods.
+    boolean keepsPods = object instanceof StatefulSet && propagation == DeletionPropagation.ORPHAN;
+    admittedForDeletion(object, keepsPods ? Optional.empty() : EndedPods.byDeletionOf(object))
+        .dryRun(isDryRun)
+        .withPropagationPolicy(propagation)
+        .delete();
   }
 
   /** Creates an Event. It needs no Lease, since it only reports a change. */
@@ -215,12 +240,32 @@ public final class KubernetesWriter {
     return resource;
   }
 
+  private <T extends HasMetadata> Resource<T> admittedAsWhole(T object, List<Effect> effects) {
+    EndedPods.byWriteOf(object).ifPresent(this::protectVolumes);
+    return admitted(object, effects);
+  }
+
   private Resource<HasMetadata> admittedForDeletion(HasMetadata object) {
+    return admittedForDeletion(object, EndedPods.byDeletionOf(object));
+  }
+
+  private Resource<HasMetadata> admittedForDeletion(HasMetadata object, Optional<EndedPods> ended) {
     Resource<HasMetadata> resource = resource(object);
+    ended.ifPresent(this::protectVolumes);
     if (!isDryRun) {
       admission.admitDeletion(object);
     }
     return resource;
+  }
+
+  /** Reads the claims before the admission, since the Lease is older after each request. */
+  private void protectVolumes(EndedPods ended) {
+    if (!isDryRun) {
+      TerminatingClaim.requireNone(
+          admission.cluster(),
+          new ClaimProtection(client, admission).lostWith(ended),
+          "completed steps remain");
+    }
   }
 
   private static List<Effect> expansion(HasMetadata object) {
