@@ -117,6 +117,8 @@ public final class Review {
             .refusing(
                 ChangeReason.DESCRIBED,
                 context.applier().withoutNamespace(difference.objects().keySet()));
+    // Only the comparison with Kafka shows the brokers that restart for a changed setting.
+    preconditions.requireKeptVolumes(compared);
     List<ChangeStep> steps = new ArrayList<>(DeploymentSteps.changes(compared).steps());
 
     NodeRacks.of(target, goal)

@@ -29,6 +29,7 @@ import dev.slipway.kubernetes.internal.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.preflight.RetainedVolumeCheck;
 import dev.slipway.kubernetes.internal.preflight.StorageClassCheck;
 import dev.slipway.kubernetes.internal.preflight.SuspendedStatefulSets;
+import dev.slipway.kubernetes.internal.preflight.TerminatingClaimCheck;
 import dev.slipway.kubernetes.internal.preflight.UnsupportedChanges;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
@@ -137,6 +138,7 @@ public final class Preconditions {
     DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers())
         .ifPresent(deployed -> SuspendedStatefulSets.check(difference, deployed));
     UnsupportedChanges.check(difference, planner.spec());
+    requireKeptVolumes(difference);
     requireSafeForData(difference);
     if (!target.options().transition().keepOld().isZero()) {
       DeployedPlan.of(
@@ -161,6 +163,11 @@ public final class Preconditions {
                         difference.observed(),
                         DeployedSpec.of(
                             security.cluster().name(), difference.observed(), target.providers())));
+  }
+
+  /** Refuses a change that ends a pod whose claim is being deleted. */
+  public void requireKeptVolumes(Difference difference) {
+    TerminatingClaimCheck.check(difference, planner);
   }
 
   /**
