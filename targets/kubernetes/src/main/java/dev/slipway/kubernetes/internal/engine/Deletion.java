@@ -24,6 +24,7 @@ import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.preflight.MissingStateCheck;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
+import dev.slipway.kubernetes.internal.session.ClusterClaims;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.Ownership;
@@ -34,10 +35,13 @@ import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.setting.KeptVolumes;
 import dev.slipway.kubernetes.internal.step.ListenerUpdater;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
+import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -87,7 +91,12 @@ public final class Deletion {
 
   /** Returns the changes that the deletion would make, without making them. */
   public ChangeSet changes() {
-    return execute(requests -> observe(requests).changes());
+    return execute(
+        requests -> {
+          DeletionPlan running = observe(requests);
+          requireKeptVolumes(running);
+          return running.changes();
+        });
   }
 
   /** Deletes the cluster, and returns when its pods are gone. */
@@ -171,7 +180,8 @@ public final class Deletion {
           .delete(requests, lease);
     }
     ChangeSet changes = running.changes();
-    target.admission().accept(running.acceptance());
+    requireKeptVolumes(running);
+    target.admission().accept(running.acceptance().or(Acceptance.deleting(this::isGivenUp)));
     ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
     if ((!volumes || plan.quorum() instanceof QuorumPlan.Existing) && running.hasQuorum()) {
       advertising.unthrottle(plan);
@@ -206,7 +216,7 @@ public final class Deletion {
     }
     // Pods that were being created meanwhile may have got volumes.
     DeletionPlan left = observe(requests);
-    target.admission().accept(left.acceptance());
+    target.admission().accept(left.acceptance().or(Acceptance.deleting(this::isGivenUp)));
     List<ChangeStep> removals = left.removals().stream().map(Removal::step).toList();
     List<HasMetadata> owners = new ArrayList<>();
     for (Removal removal : left.removals()) {
@@ -226,6 +236,27 @@ public final class Deletion {
         .ifPresent(
             step -> step.changes().forEach(kept -> tracker.report("delete", kept.toString())));
     return changes;
+  }
+
+  /** Checks for a claim that is being deleted already, and that this deletion would delete too. */
+  private boolean isGivenUp(HasMetadata object) {
+    return volumes
+        && object instanceof PersistentVolumeClaim claim
+        && claim.isMarkedForDeletion()
+        && Ownership.isOf(plan.name(), claim)
+        && ClusterClaims.isOfNodes(plan.spec(), claim);
+  }
+
+  private void requireKeptVolumes(DeletionPlan running) {
+    TerminatingClaim.requireNone(
+        plan.name(),
+        TerminatingClaim.of(
+            running
+                .observed()
+                .all(PersistentVolumeClaim.class)
+                .filter(claim -> !isGivenUp(claim))
+                .toList(),
+            running.observed().all(Pod.class).filter(pod -> !pod.isMarkedForDeletion()).toList()));
   }
 
   private DeletionPlan observe(RequestExecutor requests) {

@@ -21,6 +21,7 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.EndedPods;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -95,7 +96,8 @@ final class StoppedPods {
    *
    * @param grace the grace period in seconds; null for the one in the pod's specification
    * @param current the plan that was deployed last
-   * @throws ApplyException if another process is changing the cluster
+   * @throws ApplyException if another process is changing the cluster, or the pod's claim is being
+   *     deleted
    * @throws NotReadyException if the pod does not stop in time
    */
   synchronized void stop(String pod, @Nullable Long grace, ClusterPlan current) {
@@ -106,6 +108,9 @@ final class StoppedPods {
           if (away.containsKey(pod)) {
             return;
           }
+          EndedPods ended = EndedPods.named(namespace, List.of(pod));
+          call.writer()
+              .requireKeptVolumes(List.of(grace != null && grace == 0 ? ended.forced() : ended));
           // Without this node, the cluster may be unable to record a change.
           try (KubernetesAccess access = new KubernetesAccess(call, current)) {
             new DeletedTopicSettings(access).beforeStart(workload.role());

@@ -4,6 +4,7 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.text.Finding;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationCopies;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -16,11 +17,15 @@ import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.EndedPods;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.manifest.Labels;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Takes over a cluster of another tool, rolls that back, or finishes it. The stored state lets any
@@ -88,6 +94,7 @@ public final class Takeover {
     if (stored.isEmpty()) {
       new Adoption(target, takeover, target.begin()).requirePossible();
     }
+    requireKeptVolumes(Takeover::isForeign);
     boolean isAdopted =
         stored.isPresent()
             && foreign.all(StatefulSet.class).stream()
@@ -114,6 +121,7 @@ public final class Takeover {
     if (stored.isEmpty()) {
       adoption.requirePossible();
     }
+    requireKeptVolumes(Takeover::isForeign);
     TakeoverState state =
         new TakeoverState(
             spec.name(), TakeoverState.Phase.REPLACING, takeover.holdsProtocol(), foreign);
@@ -153,6 +161,7 @@ public final class Takeover {
     TakeoverState state = stored.orElseThrow().in(TakeoverState.Phase.ROLLING_BACK);
     ProgressTracker tracker = target.begin();
     String purpose = "the way back of the takeover";
+    requireKeptVolumes(pod -> !isForeign(pod));
     runWithLease(
         state,
         purpose,
@@ -186,6 +195,12 @@ public final class Takeover {
                             + state.cluster()
                             + "': the takeover can't be finished, because the stored specification is missing."
                             + "\n  fix: call takeOver(...) again, or rollBack()"));
+    if (state.holdsProtocol() && stored.orElseThrow().phase() != TakeoverState.Phase.FINISHING) {
+      // The brokers restart with the new protocol.
+      List<String> brokers =
+          PodNames.nodes(Planner.adopt(deployed, foreign.facts()), NodeRole.BROKER);
+      requireKeptVolumes(pod -> brokers.contains(pod.getMetadata().getName()));
+    }
     String purpose = "the end of the takeover";
     AtomicReference<T> result = new AtomicReference<>();
     runWithLease(
@@ -209,6 +224,21 @@ public final class Takeover {
         .close();
     runWithLease(state, purpose, target.begin(), () -> state.delete(target));
     return Objects.requireNonNull(result.get());
+  }
+
+  /** Refuses the call if one of the nodes that it replaces has a claim that is being deleted. */
+  private void requireKeptVolumes(Predicate<Pod> isReplaced) {
+    target
+        .writer()
+        .requireKeptVolumes(
+            foreign.all(StatefulSet.class).stream()
+                .flatMap(set -> EndedPods.byDeletionOf(set).stream())
+                .map(pods -> pods.filter(isReplaced))
+                .toList());
+  }
+
+  private static boolean isForeign(Pod pod) {
+    return !pod.getMetadata().getAnnotations().containsKey(Labels.NODE_HASHES);
   }
 
   private Optional<TakeoverState> current() {
