@@ -491,8 +491,9 @@ public final class KubernetesTarget
   }
 
   /**
-   * Returns the status of a cluster, whichever process changes it. It takes at most six requests to
-   * the API server, and no connection to a node.
+   * Returns the status of a cluster, whichever process changes it. It takes at most eight requests
+   * to the API server, and no connection to a node. A node whose claim is being deleted isn't
+   * ready; to see that, the account must be allowed to list claims.
    *
    * @param name the cluster's name
    * @param namespace the namespace of its brokers

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The status of a cluster on Kubernetes, from its stored state, its Lease and its pods.
+ * The status of a cluster on Kubernetes, from its stored state, its Lease, its pods and their
+ * claims.
  *
  * @param name the cluster's name
  * @param namespace the namespace of its brokers
@@ -70,8 +71,9 @@ public record ManagedClusterStatus(
    *
    * @param name the name of its pod
    * @param role its role; {@code BROKER} for a broker that is a controller too
-   * @param ready whether its pod is ready
-   * @param reason the reason why it isn't ready; empty if it is
+   * @param ready whether its pod is ready, and its claim isn't being deleted
+   * @param reason the reason why it isn't ready; empty if it is. For a claim that is being deleted,
+   *     it has the commands that save the volume.
    */
   public record Node(String name, NodeRole role, boolean ready, String reason) {}
 

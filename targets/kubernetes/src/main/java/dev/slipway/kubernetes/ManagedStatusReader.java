@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.ManagedClusterStatus.Failure;
 import dev.slipway.kubernetes.ManagedClusterStatus.Node;
 import dev.slipway.kubernetes.ManagedClusterStatus.Phase;
 import dev.slipway.kubernetes.internal.observe.DeployedPlan;
+import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ClusterLease.HolderSteps;
@@ -20,10 +21,13 @@ import dev.slipway.kubernetes.internal.session.LastFailure;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.render.SecretSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,10 +35,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the status of a cluster from the API server alone. */
 record ManagedStatusReader(TargetContext target) {
+  private static final Logger LOG = LoggerFactory.getLogger(ManagedStatusReader.class);
+
   ManagedClusterStatus read() {
     ClusterRef cluster = target.cluster();
     Optional<ConfigMap> state = cluster.state(target.client());
@@ -133,6 +142,7 @@ record ManagedStatusReader(TargetContext target) {
             SecretSource.none(),
             any -> KubernetesFacts.builder().build());
     Map<String, Pod> pods = pods(plan);
+    List<TerminatingClaim> terminating = TerminatingClaim.of(claims(plan), pods.values());
     List<Node> nodes = new ArrayList<>();
     for (WorkloadPlan workload : plan.workloads()) {
       for (NodePlan node : workload.nodes()) {
@@ -140,11 +150,40 @@ record ManagedStatusReader(TargetContext target) {
         String reason =
             pod == null
                 ? "its pod does not exist"
-                : PodHealth.of(pod).map(PodHealth::reason).orElse("");
+                : Stream.concat(
+                        PodHealth.of(pod).map(PodHealth::reason).stream(),
+                        terminating.stream()
+                            .filter(claim -> claim.podName().equals(node.name()))
+                            .map(TerminatingClaim::reason))
+                    .collect(Collectors.joining("; "));
         nodes.add(new Node(node.name(), workload.role(), reason.isEmpty(), reason));
       }
     }
     return nodes;
+  }
+
+  /** Returns the claims that the account may list. An account that only monitors may list none. */
+  private List<PersistentVolumeClaim> claims(ClusterPlan plan) {
+    List<PersistentVolumeClaim> claims = new ArrayList<>();
+    for (String namespace : PodNames.namespaces(plan)) {
+      try {
+        claims.addAll(
+            target
+                .client()
+                .persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withLabels(Ownership.selector(plan.name()))
+                .list()
+                .getItems());
+      } catch (KubernetesClientException e) {
+        FactsReader.requireForbidden(e);
+        LOG.warn(
+            "{}the status doesn't show whether claims are being deleted, since the account may not list persistentvolumeclaims in namespace {}. Add that permission to its Role.",
+            target.cluster().prefix(),
+            namespace);
+      }
+    }
+    return claims;
   }
 
   Map<String, Pod> pods(ClusterPlan plan) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The problems of a Kafka cluster, as found in Kubernetes objects and in the logs of its nodes.
  *
  * @param cluster the cluster's name
- * @param nodes the nodes that don't serve, with reasons
+ * @param nodes the nodes that don't serve or whose claims are being deleted, with reasons
  * @param losses the nodes whose data is lost, with the consequences
  */
 @JsonIgnoreProperties(value = "healthy", allowGetters = true)
@@ -21,7 +21,7 @@ public record Diagnosis(String cluster, List<NodeFailure> nodes, List<Loss> loss
     losses = List.copyOf(losses);
   }
 
-  /** Checks whether every node serves and has its volume. */
+  /** Checks whether every node serves, and has a volume whose claim isn't being deleted. */
   public boolean isHealthy() {
     return nodes.isEmpty() && losses.isEmpty();
   }

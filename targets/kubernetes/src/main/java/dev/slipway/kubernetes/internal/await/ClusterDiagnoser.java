@@ -6,6 +6,7 @@ import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -21,14 +22,17 @@ public final class ClusterDiagnoser {
     List<String> namespaces = PodNames.namespaces(plan);
     try (PodWatch watch = PodWatch.open(client, plan.name(), namespaces)) {
       NodeDiagnosis nodes = new NodeDiagnosis(client, plan, access, watch);
+      List<PersistentVolumeClaim> claims = claims(client, plan.name(), namespaces);
       return new Diagnosis(
           plan.name(),
-          PodNames.nodes(plan).stream()
-              .filter(node -> !watch.isReady(node))
-              .map(nodes::of)
-              .toList(),
+          TerminatingClaim.addTo(
+              PodNames.nodes(plan).stream()
+                  .filter(node -> !watch.isReady(node))
+                  .map(nodes::of)
+                  .toList(),
+              TerminatingClaim.of(claims, watch.pods().values())),
           Stream.concat(
-                  LostVolumes.of(plan, claims(client, plan.name(), namespaces)).stream(),
+                  LostVolumes.of(plan, claims).stream(),
                   Stream.concat(nodes.lostQuorum().stream(), nodes.emptyBrokers().loss().stream()))
               .toList());
     }
