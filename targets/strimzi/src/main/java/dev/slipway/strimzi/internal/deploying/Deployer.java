@@ -95,6 +95,10 @@ public final class Deployer implements AutoCloseable {
             new ResourceRenderer(spec, plan, client.api()).render(target.providers()),
             observed);
     new ChangeChecks(difference).run(OtherObjects.read(difference, client, requests));
+    client.requireKeptVolumes(
+        Stream.of(Kind.KAFKA, Kind.POOL)
+            .flatMap(kind -> difference.changed(kind).stream())
+            .toList());
     return difference;
   }
 

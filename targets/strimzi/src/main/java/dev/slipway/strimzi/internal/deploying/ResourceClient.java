@@ -6,6 +6,7 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
+import dev.slipway.kubernetes.internal.write.EndedPods;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.strimzi.internal.resource.ApiVersion;
 import dev.slipway.strimzi.internal.resource.Kind;
@@ -144,6 +145,22 @@ public record ResourceClient(KubernetesWriter writer, ApiVersion api, Names name
         request(
             "apply " + resource,
             () -> (isDryRun ? ofKind.dryRun() : ofKind).applyStrictly(object(resource), force)));
+  }
+
+  /**
+   * Refuses the change or deletion of {@code Kafka} resources or pools if one of their pods has a
+   * claim that is being deleted. The operator may restart each of them.
+   */
+  void requireKeptVolumes(List<Resource> resources) {
+    request(
+        "list claims",
+        () -> {
+          writer.requireKeptVolumes(
+              resources.stream()
+                  .flatMap(resource -> EndedPods.byDeletionOf(object(resource)).stream())
+                  .toList());
+          return resources;
+        });
   }
 
   private KubernetesWriter writer(Resource resource) {

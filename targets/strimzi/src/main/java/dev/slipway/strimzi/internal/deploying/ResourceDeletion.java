@@ -53,6 +53,8 @@ public record ResourceDeletion(TargetContext target, ClusterPlan plan, boolean w
     Observed observed = Observed.read(client);
     DeletionRules rules = new DeletionRules(plan, withVolumes);
     rules.requireOwnPools(observed);
+    client.requireKeptVolumes(
+        Stream.of(Kind.KAFKA, Kind.POOL).flatMap(kind -> observed.of(kind).stream()).toList());
     stopPods(client, observed, tracker);
     try (RequestExecutor requests = new RequestExecutor()) {
       requests.atOnce(

@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import dev.slipway.strimzi.internal.resource.Names;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
@@ -56,7 +57,14 @@ public record StatusReader(TargetContext target, ClusterPlan plan) {
   }
 
   public Diagnosis diagnose() {
-    return new Diagnosis(plan.name(), diagnosis().ofAll(plan, pods()), List.of());
+    Map<String, Pod> pods = pods();
+    ResourceClient client = ResourceClient.of(target.writer(), Names.of(plan.spec()));
+    return new Diagnosis(
+        plan.name(),
+        TerminatingClaim.addTo(
+            diagnosis().ofAll(plan, pods),
+            TerminatingClaim.of(client.claims(client.names().selector()), pods.values())),
+        List.of());
   }
 
   private PodDiagnosis diagnosis() {

@@ -413,6 +413,43 @@ class ReplayApiServerTest {
   }
 
   @Test
+  void letsOperatorEndNoPodWhoseClaimIsBeingDeleted() {
+    ReplayedOperator operator = operator("pruned");
+    StrimziDeployment deployment =
+        create(spec("pruned", kafka -> kafka.storage(persistent("1Gi"))));
+    String name = "data-0-" + operator.pod();
+    Pod pod = operator.resources().pods().get(0);
+    operator.deletePod();
+    SERVER
+        .client()
+        .resource(
+            new PodBuilder(pod)
+                .editMetadata()
+                .withResourceVersion(null)
+                .endMetadata()
+                .editSpec()
+                .withNodeName("node1")
+                .addNewVolume()
+                .withName("data")
+                .withNewPersistentVolumeClaim(name, false)
+                .endVolume()
+                .endSpec()
+                .build())
+        .create();
+    var claim = SERVER.client().persistentVolumeClaims().inNamespace("pruned").withName(name);
+    claim.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"volumeName\": \"pv-1\"}}");
+    claim.delete();
+    ClusterSpec next =
+        spec(
+            "pruned",
+            kafka -> kafka.storage(persistent("1Gi")).setting("queued.max.requests", "400"));
+
+    assertFails(FailureCode.DATA_AT_RISK, () -> target.deploy(next), name, "nothing was changed");
+    assertThat(deployment.diagnose().toString()).contains(name, "kubectl patch pv pv-1");
+    assertFails(FailureCode.DATA_AT_RISK, deployment::delete, name, "nothing was changed");
+  }
+
+  @Test
   void keepsVolumesOfOthers() throws InterruptedException {
     ReplayedOperator operator = operator("foreign");
     ClusterSpec spec = spec("foreign", kafka -> kafka.storage(persistent("1Gi")));
