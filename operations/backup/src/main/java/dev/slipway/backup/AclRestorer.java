@@ -4,23 +4,22 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Restores ACLs, quotas, and the settings of brokers, groups and client metrics subscriptions, as
- * far as the cluster accepts them.
+ * Restores the settings of groups and client metrics subscriptions, quotas and ACLs, as far as the
+ * cluster accepts them.
  */
 final class AclRestorer {
   private final KafkaRequests kafka;
@@ -34,10 +33,9 @@ final class AclRestorer {
   List<String> restore(ClusterSnapshot snapshot, Optional<SecurityPlan> security) {
     RestoredPermissions permissions = new RestoredPermissions(snapshot, security);
     notes.addAll(permissions.notes());
-    restoreAcls(permissions.acls());
-    restoreQuotas(permissions.quotas());
-    restoreSettings(snapshot.brokerSettings());
     new ConfigResources(kafka, notes).restore(snapshot.resourceSettings());
+    restoreQuotas(permissions.quotas());
+    restoreAcls(permissions.acls());
     return notes;
   }
 
@@ -45,7 +43,7 @@ final class AclRestorer {
     if (acls.isEmpty()) {
       return;
     }
-    if (RestoredPermissions.lockOutBrokers(acls, configOfAnyBroker(kafka))) {
+    if (RestoredPermissions.lockOutBrokers(acls, new BrokerSettings(kafka).ofAnyBroker())) {
       notes.add(
           "ACLs were not restored, since this cluster has no super users. A resource with ACLs would deny access to all other users, even to brokers");
       return;
@@ -61,13 +59,36 @@ final class AclRestorer {
                 + " was not restored, since this version of kafka-clients doesn't support it");
       }
     }
-    send(known, acl -> 1, batch -> kafka.admin().createAcls(batch).all())
-        .ifPresent(
-            error ->
-                notes.add(
-                    error instanceof SecurityDisabledException
-                        ? "ACLs were not restored: the cluster has no authorizer"
-                        : "some or all ACLs were not restored: " + error));
+    for (List<AclBinding> stage : stages(known)) {
+      Optional<Throwable> refusal =
+          send(stage, acl -> 1, batch -> kafka.admin().createAcls(batch).all());
+      if (refusal.isPresent()) {
+        notes.add(
+            refusal.get() instanceof SecurityDisabledException
+                ? "ACLs were not restored: the cluster has no authorizer"
+                : "some or all ACLs were not restored: " + refusal.get());
+        return;
+      }
+    }
+  }
+
+  /**
+   * Divides ACLs into stages, so that no permission precedes a denial that limits it. The ACLs of
+   * the cluster resource come last and together: the first of them can deny further requests to
+   * this client and to the brokers.
+   */
+  static List<List<AclBinding>> stages(List<AclBinding> acls) {
+    Predicate<AclBinding> denies = acl -> acl.entry().permissionType() == AclPermissionType.DENY;
+    Predicate<AclBinding> isOfCluster = acl -> acl.pattern().resourceType() == ResourceType.CLUSTER;
+    return Stream.of(denies.and(isOfCluster.negate()), denies.or(isOfCluster).negate(), isOfCluster)
+        .map(
+            stage ->
+                acls.stream()
+                    .filter(stage)
+                    .sorted(Comparator.comparing(denies.negate()::test))
+                    .toList())
+        .filter(stage -> !stage.isEmpty())
+        .toList();
   }
 
   /** Sends items, and returns Kafka's reason if it refuses them. */
@@ -87,53 +108,5 @@ final class AclRestorer {
             quota -> quota.ops().size(),
             batch -> kafka.admin().alterClientQuotas(batch).all())
         .ifPresent(error -> notes.add("some or all quotas were not restored: " + error));
-  }
-
-  /**
-   * Restores dynamic broker settings. Values that are configured for this cluster have priority
-   * over those of the backup.
-   */
-  private void restoreSettings(Map<String, String> settings) {
-    if (settings.isEmpty()) {
-      return;
-    }
-    Config now = configOfAnyBroker(kafka);
-    settings.forEach(
-        (key, value) -> {
-          ConfigEntry there = now.get(key);
-          if (there == null || there.source() == ConfigSource.DEFAULT_CONFIG) {
-            configureBrokers(key, value);
-          } else if (!value.equals(there.value())) {
-            notes.add(
-                "the broker setting %s is %s (in the backup: %s), as configured for this cluster"
-                    .formatted(key, there.value(), value));
-          }
-        });
-  }
-
-  /** Returns all settings of an arbitrary broker, including defaults. */
-  static Config configOfAnyBroker(KafkaRequests kafka) {
-    Node some =
-        kafka
-            .await("brokers can't be listed", kafka.admin().describeCluster().nodes())
-            .iterator()
-            .next();
-    ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, some.idString());
-    return kafka
-        .await(
-            "settings of brokers can't be read",
-            kafka.admin().describeConfigs(List.of(broker)).all())
-        .getOrDefault(broker, new Config(List.of()));
-  }
-
-  private void configureBrokers(String key, String value) {
-    ConfigResource all = new ConfigResource(ConfigResource.Type.BROKER, "");
-    kafka
-        .configure(all, Map.of(key, Optional.of(value)))
-        .refusal()
-        .ifPresent(
-            error ->
-                notes.add(
-                    "the broker setting " + key + "=" + value + " was not restored: " + error));
   }
 }

@@ -61,10 +61,14 @@ final class KafkaRestore implements Restore {
       try (KafkaRequests kafka = clients.admin();
           var consumer = clients.consumer()) {
         TopicRestorer topics = new TopicRestorer(kafka, consumer, clients, backup.snapshot());
-        OffsetTranslator translation = write(backup, topics.prepare());
+        OffsetTranslator translation = new OffsetTranslator(backup.snapshot().offsets());
+        RecordStatistics records = write(backup, topics.prepare(), translation);
         topics.requireAlone(translation.counts());
         restoreOffsets(kafka, backup.snapshot(), translation);
-        List<String> notes = new ArrayList<>(topics.applyFinalSettings());
+        // Topics inherit settings of the brokers as soon as they lose their temporary ones.
+        List<String> notes =
+            new ArrayList<>(new BrokerSettings(kafka).restore(backup.snapshot().brokerSettings()));
+        notes.addAll(topics.applyFinalSettings(records));
         // ACLs come last, because they can restrict this client.
         notes.addAll(new AclRestorer(kafka).restore(backup.snapshot(), security));
         topics.finish();
@@ -84,8 +88,9 @@ final class KafkaRestore implements Restore {
     return new BackupException("The backup in " + store + " can't be read: " + cause, cause);
   }
 
-  private OffsetTranslator write(BackupReader backup, RestoreProgress earlier) throws IOException {
-    OffsetTranslator translation = new OffsetTranslator(backup.snapshot().offsets());
+  private RecordStatistics write(
+      BackupReader backup, RestoreProgress earlier, OffsetTranslator translation)
+      throws IOException {
     var producer = clients.producer(backup.largest());
     try {
       ProgressReporter progress =
@@ -95,7 +100,7 @@ final class KafkaRestore implements Restore {
       backup.read(sender::send);
       sender.flush();
       progress.end();
-      return translation;
+      return sender.statistics();
     } finally {
       // All records are flushed, or the restore has failed.
       producer.close(Duration.ZERO);

@@ -24,6 +24,7 @@ final class RecordSender {
   private final RestoreProgress earlier;
   private final OffsetTranslator translation;
   private final ProgressReporter progress;
+  private final RecordStatistics statistics = new RecordStatistics();
   private final AtomicReference<@Nullable BackupException> failure = new AtomicReference<>();
 
   /**
@@ -48,14 +49,21 @@ final class RecordSender {
       TopicPartition partition = run.get().partition();
       OffsetTranslator.Track track = translation.track(partition);
       long bytes = 0;
+      long size = 0;
+      long minTimestamp = Long.MAX_VALUE;
       for (int i = 0; i < run.get().size(); i++) {
         BackupRecord record = part.next();
         long place = track.pass(record.offset);
+        size += record.length();
+        if (record.timestamp >= 0) {
+          minTimestamp = Math.min(minTimestamp, record.timestamp);
+        }
         if (!earlier.has(partition, place, record)) {
           send(partition, record, place);
           bytes += record.length();
         }
       }
+      statistics.add(partition, minTimestamp, size);
       progress.addBytes(bytes);
       requireNoFailure();
     }
@@ -89,6 +97,11 @@ final class RecordSender {
     if (failure.compareAndSet(null, why)) {
       producer.close(Duration.ZERO);
     }
+  }
+
+  /** Returns the statistics of all passed records, including those that existed already. */
+  RecordStatistics statistics() {
+    return statistics;
   }
 
   /** Waits until the brokers have acknowledged all records. */

@@ -7,6 +7,7 @@ import dev.slipway.verify.internal.request.TopicReader;
 import dev.slipway.verify.internal.request.TopicWriter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +50,7 @@ final class RestoredTopicSettings {
    * of Kafka; each has an equivalent broker setting.
    */
   Map<String, String> temporary() {
-    return TopicSettingRules.temporary(AclRestorer.configOfAnyBroker(kafka));
+    return TopicSettingRules.temporary(new BrokerSettings(kafka).ofAnyBroker());
   }
 
   /** Reads what an interrupted restore has recorded of the topics that existed before it. */
@@ -66,13 +67,17 @@ final class RestoredTopicSettings {
             (topic, config) -> {
               if (!TopicSettingRules.isKept(config, keeping)) {
                 changed.add(topic);
-                former.put(topic, TopicSettingRules.replaced(config, keeping));
+                Map<String, String> present = TopicSettingRules.replaced(config, keeping);
+                former.put(
+                    topic,
+                    TopicSettingRules.former(
+                        existing.getOrDefault(topic, present), present, keeping));
               }
             });
     if (changed.isEmpty() && existing.isEmpty()) {
       return;
     }
-    former.keySet().removeAll(existing.keySet());
+    former.entrySet().removeAll(existing.entrySet());
     existing.putAll(former);
     Map<String, Optional<String>> changes = values(keeping.keySet(), keeping);
     marker.change(
@@ -86,31 +91,37 @@ final class RestoredTopicSettings {
    *
    * @param replicas returns the replication factor that a topic has in this cluster
    */
-  List<String> applyFinal(ToIntFunction<Topic> replicas) {
+  List<String> applyFinal(ToIntFunction<Topic> replicas, RecordStatistics records) {
     Map<String, Config> settings =
         settings(
             Stream.concat(Stream.of(marker.name()), snapshot.topics().stream().map(Topic::name))
                 .toList());
-    Config broker = AclRestorer.configOfAnyBroker(kafka);
+    Collection<Config> brokers = new BrokerSettings(kafka).ofEachBroker();
     Set<String> known =
         settings.getOrDefault(marker.name(), new Config(List.of())).entries().stream()
             .map(ConfigEntry::name)
             .collect(Collectors.toSet());
     Map<String, String> keeping = temporary();
-    TopicSettingRules rules = new TopicSettingRules(Instant.parse(snapshot.at()), notes);
+    TopicSettingRules rules = new TopicSettingRules(notes);
     for (Topic topic : snapshot.topics()) {
+      Config config = settings.getOrDefault(topic.name(), new Config(List.of()));
+      Map<String, String> own = new HashMap<>(TopicSettingRules.replaced(config, keeping));
       Map<String, String> former = existing.get(topic.name());
-      if (former != null) {
-        set(topic.name(), values(keeping.keySet(), former), keeping.keySet());
-        rules.noteAge(topic.name(), former, broker);
-      } else if (TopicSettingRules.isKept(
-          settings.getOrDefault(topic.name(), new Config(List.of())), keeping)) {
-        set(
-            topic.name(),
-            rules.changes(topic, replicas.applyAsInt(topic), known, keeping.keySet()),
-            keeping.keySet());
-        rules.noteAge(topic.name(), topic.settings(), broker);
+      if (former != null || TopicSettingRules.isKept(config, keeping)) {
+        Map<String, Optional<String>> changes =
+            former != null
+                ? values(keeping.keySet(), former)
+                : rules.changes(topic, replicas.applyAsInt(topic), known, keeping.keySet());
+        set(topic.name(), changes, keeping.keySet())
+            .forEach(
+                (key, value) ->
+                    value.ifPresentOrElse(text -> own.put(key, text), () -> own.remove(key)));
       }
+      brokers.stream()
+          .flatMap(
+              broker -> Retention.of(own, broker).warning(topic, records, Instant.now()).stream())
+          .findFirst()
+          .ifPresent(notes::add);
     }
     return notes;
   }
@@ -118,11 +129,17 @@ final class RestoredTopicSettings {
   /**
    * Changes all settings in one request, so that an interrupted restore repeats this step
    * completely. Rejected settings are left out.
+   *
+   * @return the changes that were made
    */
-  private void set(String topic, Map<String, Optional<String>> changes, Set<String> keeping) {
-    if (rejection(topic, writer.configure(topic, changes)).isPresent()) {
-      writer.configure(topic, filterAccepted(topic, changes, keeping)).get(notChanged(topic));
+  private Map<String, Optional<String>> set(
+      String topic, Map<String, Optional<String>> changes, Set<String> keeping) {
+    if (rejection(topic, writer.configure(topic, changes)).isEmpty()) {
+      return changes;
     }
+    Map<String, Optional<String>> accepted = filterAccepted(topic, changes, keeping);
+    writer.configure(topic, accepted).get(notChanged(topic));
+    return accepted;
   }
 
   /**

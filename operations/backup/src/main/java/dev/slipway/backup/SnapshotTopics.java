@@ -52,14 +52,6 @@ final class SnapshotTopics {
 
   private static final Duration RETRY_LIMIT = Duration.ofSeconds(10);
 
-  /**
-   * The settings that control the deletion of records. If the brokers set a default, the backup
-   * stores it as the topic's own setting. Otherwise brokers with different defaults could delete
-   * records after a restore.
-   */
-  private static final Set<String> KEEPING =
-      Set.of("cleanup.policy", "delete.retention.ms", "retention.bytes", "retention.ms");
-
   private final KafkaRequests kafka;
   private final TopicReader reader;
   private final List<String> notes;
@@ -277,11 +269,6 @@ final class SnapshotTopics {
 
   private Map<String, Map<String, String>> settings(Map<String, TopicDescription> topics) {
     Map<String, Map<String, String>> settings = new TreeMap<>();
-    Predicate<ConfigEntry> isStored =
-        entry ->
-            TopicReader.isOwn(entry)
-                || (KEEPING.contains(entry.name())
-                    && entry.source() != ConfigSource.DEFAULT_CONFIG);
     Map<String, Throwable> errors =
         request(
             topics,
@@ -293,7 +280,8 @@ final class SnapshotTopics {
                     (topic, response) -> {
                       response
                           .value()
-                          .ifPresent(config -> settings.put(topic, own(config, isStored)));
+                          .ifPresent(
+                              config -> settings.put(topic, own(config, SnapshotTopics::isStored)));
                       response.error().ifPresent(error -> failed.put(topic, error));
                     }));
     if (!errors.isEmpty()) {
@@ -301,6 +289,18 @@ final class SnapshotTopics {
           "settings of topics can't be read: " + errors.values().iterator().next());
     }
     return settings;
+  }
+
+  /**
+   * Checks whether the backup stores a value as the topic's own setting. That includes the values
+   * of the brokers that control the deletion of records, since other brokers could delete more.
+   * Kafka reports a retention from {@code log.retention.hours} as its default.
+   */
+  static boolean isStored(ConfigEntry entry) {
+    String byDefault = Retention.DEFAULTS.get(entry.name());
+    return TopicReader.isOwn(entry)
+        || (byDefault != null
+            && (entry.source() != ConfigSource.DEFAULT_CONFIG || !byDefault.equals(entry.value())));
   }
 
   /** Returns the selected settings, except those of a running reassignment. */

@@ -165,9 +165,9 @@ final class TopicRestorer {
   }
 
   /** Replaces the temporary topic settings, and returns notes on the differences to the backup. */
-  List<String> applyFinalSettings() {
+  List<String> applyFinalSettings(RecordStatistics records) {
     int brokers = brokers();
-    return settings.applyFinal(topic -> Math.min(topic.copies(), brokers));
+    return settings.applyFinal(topic -> Math.min(topic.copies(), brokers), records);
   }
 
   /** Deletes the marker topic, which ends the restore. */

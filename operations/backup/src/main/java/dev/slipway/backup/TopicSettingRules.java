@@ -2,14 +2,12 @@ package dev.slipway.backup;
 
 import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.verify.internal.request.TopicReader;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -17,13 +15,14 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 /**
  * Decides the settings of topics during and after a restore.
  *
- * @param taken the time of the backup
  * @param notes receives the differences to the backup
  */
-record TopicSettingRules(Instant taken, List<String> notes) {
-  private static final String MINIMUM = "min.insync.replicas";
+record TopicSettingRules(List<String> notes) {
+  static final String MINIMUM = "min.insync.replicas";
   private static final String FOR_EVER = Long.toString(Long.MAX_VALUE);
-  private static final Map<String, String> KEEPING =
+
+  /** The settings with which a topic accepts and keeps each record. */
+  static final Map<String, String> KEEPING =
       Map.of(
           "cleanup.policy",
           "delete",
@@ -56,6 +55,29 @@ record TopicSettingRules(Instant taken, List<String> notes) {
     return config.entries().stream()
         .filter(entry -> TopicReader.isOwn(entry) && keeping.containsKey(entry.name()))
         .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+  }
+
+  /**
+   * Returns the own settings that a topic gets back, if an interrupted restore has recorded them. A
+   * value that was changed since then replaces the recorded one.
+   *
+   * @param present the result of {@link #replaced} for the topic's present settings
+   */
+  static Map<String, String> former(
+      Map<String, String> recorded, Map<String, String> present, Map<String, String> keeping) {
+    // Unlike an unlimited retention, these limits are unlikely to be the user's.
+    boolean hasTemporaryValues =
+        present.entrySet().stream()
+            .filter(setting -> setting.getKey().contains("max."))
+            .anyMatch(setting -> setting.getValue().equals(keeping.get(setting.getKey())));
+    Map<String, String> former = new TreeMap<>(present);
+    if (hasTemporaryValues) {
+      keeping.forEach(
+          (key, temporary) ->
+              former.computeIfPresent(
+                  key, (same, value) -> value.equals(temporary) ? recorded.get(key) : value));
+    }
+    return former;
   }
 
   static boolean isKept(Config config, Map<String, String> keeping) {
@@ -96,43 +118,5 @@ record TopicSettingRules(Instant taken, List<String> notes) {
       }
     }
     return changes;
-  }
-
-  /**
-   * Adds a note if the restored records are older than the topic's retention, since they keep their
-   * timestamps.
-   *
-   * @param own the settings of the topic
-   * @param broker the settings of a broker
-   */
-  void noteAge(String topic, Map<String, String> own, Config broker) {
-    String policy =
-        own.getOrDefault("cleanup.policy", setting("log.cleanup.policy", broker).orElse(""));
-    long retention =
-        Optional.ofNullable(own.get("retention.ms"))
-            .or(() -> setting("log.retention.ms", broker))
-            .map(Long::parseLong)
-            .or(
-                () ->
-                    setting("log.retention.minutes", broker)
-                        .map(Long::parseLong)
-                        .map(TimeUnit.MINUTES::toMillis))
-            .or(
-                () ->
-                    setting("log.retention.hours", broker)
-                        .map(Long::parseLong)
-                        .map(TimeUnit.HOURS::toMillis))
-            .orElse(-1L);
-    if (policy.contains("delete")
-        && retention >= 0
-        && taken.plusMillis(retention).isBefore(Instant.now())) {
-      notes.add(
-          "%s has a retention.ms of %d, and all of its records are older. Brokers delete the records soon, unless you increase retention.ms"
-              .formatted(topic, retention));
-    }
-  }
-
-  private static Optional<String> setting(String key, Config config) {
-    return Optional.ofNullable(config.get(key)).map(ConfigEntry::value);
   }
 }

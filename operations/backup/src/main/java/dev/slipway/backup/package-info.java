@@ -13,7 +13,9 @@
  *
  * <p>Until a restore is finished, a topic {@code __slipway-restore-…} names its backup. During the
  * restore, all restored topics accept records of any size and age, keep their timestamps, and
- * delete no records. A restore fails if another restore runs in the cluster.
+ * delete no records. They get their final settings when each broker has the restored settings of
+ * the brokers. ACLs come last, and denials before the permissions that they limit. A restore fails
+ * if another restore runs in the cluster.
  *
  * <p>A cluster that has an authorizer but no {@code super.users} gets the backup's ACLs only if one
  * of them allows {@code CLUSTER_ACTION} or {@code ALL} on the cluster. A secured cluster gets no

@@ -34,6 +34,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +187,7 @@ class RestoreRulesTest {
   @ParameterizedTest
   @CsvSource({"3, 2, 1", "1, 1, 2"})
   void setsKnownSettingsOfBackupAfterwards(int replicas, String minimum, int notes) {
-    TopicSettingRules rules = new TopicSettingRules(Instant.EPOCH, new ArrayList<>());
+    TopicSettingRules rules = new TopicSettingRules(new ArrayList<>());
 
     assertThat(
             rules.changes(
@@ -215,15 +216,115 @@ class RestoreRulesTest {
     "compact, log.retention.ms, 0, 0"
   })
   void warnsOfRecordsThatRetentionDeletes(String policy, String setting, String value, int notes) {
-    TopicSettingRules rules =
-        new TopicSettingRules(Instant.now().minus(Duration.ofHours(2)), new ArrayList<>());
+    Retention retention =
+        Retention.of(
+            Map.of(),
+            config(
+                ConfigSource.DEFAULT_CONFIG, Map.of("log.cleanup.policy", policy, setting, value)));
+    RecordStatistics records = new RecordStatistics();
+    records.add(ORDERS, 0, 1);
+    records.add(ORDERS, Duration.ofHours(2).toMillis(), 1);
 
-    rules.noteAge(
-        "orders",
-        Map.of(),
-        config(ConfigSource.DEFAULT_CONFIG, Map.of("log.cleanup.policy", policy, setting, value)));
+    assertThat(
+            retention
+                .warning(
+                    topic(Map.of("cleanup.policy", policy, "retention.ms", "0")),
+                    records,
+                    Instant.EPOCH.plus(Duration.ofHours(2)))
+                .stream())
+        .hasSize(notes);
+  }
 
-    assertThat(rules.notes()).hasSize(notes);
+  @ParameterizedTest
+  @CsvSource({
+    "retention.ms, 5, 6, orders has a retention.ms of 5 (in the backup: 6).",
+    "retention.ms, 5, -1, orders has a retention.ms of 5 (in the backup: -1).",
+    "retention.ms, 5, 5, ",
+    "retention.ms, -1, 5, ",
+    "retention.bytes, 20, -1, orders has a retention.bytes of 20 (in the backup: -1).",
+    "retention.bytes, 20, 20, ",
+    "retention.bytes, 19, 19, 'orders has a retention.bytes of 19, and a restored partition'",
+    "cleanup.policy, compact, delete, orders has a cleanup.policy of compact (in the backup: delete).",
+    "cleanup.policy, delete, compact, orders has a cleanup.policy of delete (in the backup: compact).",
+    "cleanup.policy, compact, 'compact,delete', "
+  })
+  void warnsOfStricterRetention(
+      String key, String value, String original, @Nullable String expected) {
+    RecordStatistics records = new RecordStatistics();
+    records.add(ORDERS, Long.MAX_VALUE, 10);
+    records.add(ORDERS, Long.MAX_VALUE, 10);
+    records.add(new TopicPartition("orders", 1), Long.MAX_VALUE, 15);
+
+    Optional<String> warning =
+        Retention.of(Map.of(key, value), new Config(List.of()))
+            .warning(topic(Map.of(key, original)), records, Instant.now());
+
+    if (expected == null) {
+      assertThat(warning).isEmpty();
+    } else {
+      assertThat(warning.orElseThrow()).startsWith(expected);
+    }
+  }
+
+  private static Topic topic(Map<String, String> settings) {
+    return new Topic("orders", null, 1, settings, List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "retention.ms, 604800000, DEFAULT_CONFIG, false",
+    "retention.ms, 7776000000, DEFAULT_CONFIG, true",
+    "retention.ms, 604800000, STATIC_BROKER_CONFIG, true",
+    "segment.ms, 5, STATIC_BROKER_CONFIG, false",
+    "segment.ms, 5, DYNAMIC_TOPIC_CONFIG, true"
+  })
+  void storesInheritedRetention(String key, String value, ConfigSource source, boolean isStored) {
+    assertThat(SnapshotTopics.isStored(config(source, Map.of(key, value)).get(key)))
+        .isEqualTo(isStored);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEFAULT_CONFIG, false",
+    "STATIC_BROKER_CONFIG, false",
+    "DYNAMIC_DEFAULT_BROKER_CONFIG, true",
+    "DYNAMIC_BROKER_CONFIG, true"
+  })
+  void findsBrokerThatLacksRestoredSetting(ConfigSource source, boolean isApplied) {
+    assertThat(
+            BrokerSettings.hasDynamic(
+                config(source, Map.of("log.retention.ms", "5")),
+                List.of("log.retention.ms", "log.unknown")))
+        .isEqualTo(isApplied);
+  }
+
+  @Test
+  void keepsValuesThatWereChangedAfterInterruption() {
+    Map<String, String> keeping = TopicSettingRules.temporary(new Config(List.of()));
+    Map<String, String> recorded = Map.of("retention.ms", "5", "retention.bytes", "7");
+    Map<String, String> changed = new HashMap<>(keeping);
+    changed.put("retention.ms", "9");
+
+    assertThat(TopicSettingRules.former(recorded, changed, keeping))
+        .isEqualTo(Map.of("retention.ms", "9", "retention.bytes", "7"));
+    assertThat(TopicSettingRules.former(recorded, Map.of("retention.ms", "-1"), keeping))
+        .isEqualTo(Map.of("retention.ms", "-1"));
+  }
+
+  @Test
+  void restoresDenialsFirstAndAclsOfClusterLast() {
+    List<AclBinding> acls =
+        Stream.of(
+                new Acl("CLUSTER", "kafka-cluster", "LITERAL", "User:*", "*", "ALL", "ALLOW"),
+                new Acl("CLUSTER", "kafka-cluster", "LITERAL", "User:eve", "*", "ALL", "DENY"),
+                acl("User:*", "ALLOW"),
+                acl("User:eve", "DENY"))
+            .map(AclsAndQuotas::binding)
+            .toList();
+
+    assertThat(AclRestorer.stages(acls))
+        .containsExactly(
+            List.of(acls.get(3)), List.of(acls.get(2)), List.of(acls.get(1), acls.get(0)));
   }
 
   private static RestoredPermissions permissions(

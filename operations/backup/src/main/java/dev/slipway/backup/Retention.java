@@ -1,0 +1,115 @@
+package dev.slipway.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+
+/**
+ * The effective settings by which a broker deletes the records of a topic.
+ *
+ * @param policy the value of {@code cleanup.policy}
+ * @param millis the retention by time; {@link #UNLIMITED} if none applies
+ * @param bytes the retention by size; {@link #UNLIMITED} if none applies
+ */
+record Retention(String policy, long millis, long bytes) {
+  private static final long UNLIMITED = Long.MAX_VALUE;
+
+  /** Kafka's defaults of the topic settings that control the deletion of records. */
+  static final Map<String, String> DEFAULTS =
+      Map.of(
+          "cleanup.policy",
+          "delete",
+          "delete.retention.ms",
+          "86400000",
+          "retention.bytes",
+          "-1",
+          "retention.ms",
+          "604800000");
+
+  /** Returns the retention of a topic with these own settings on a broker. */
+  static Retention of(Map<String, String> own, Config broker) {
+    String policy = value("cleanup.policy", own, broker).orElse("delete");
+    if (!policy.contains("delete")) {
+      return new Retention(policy, UNLIMITED, UNLIMITED);
+    }
+    long millis =
+        value("retention.ms", own, broker)
+            .map(Long::parseLong)
+            .or(
+                () ->
+                    setting("log.retention.minutes", broker)
+                        .map(Long::parseLong)
+                        .map(TimeUnit.MINUTES::toMillis))
+            .or(
+                () ->
+                    setting("log.retention.hours", broker)
+                        .map(Long::parseLong)
+                        .map(TimeUnit.HOURS::toMillis))
+            .orElseGet(() -> Long.parseLong(DEFAULTS.getOrDefault("retention.ms", "")));
+    long bytes = value("retention.bytes", own, broker).map(Long::parseLong).orElse(-1L);
+    return new Retention(policy, millis < 0 ? UNLIMITED : millis, bytes < 0 ? UNLIMITED : bytes);
+  }
+
+  /** Returns the retention that a topic had in the original cluster. */
+  static Retention of(ClusterSnapshot.Topic topic) {
+    return of(topic.settings(), new Config(List.of()));
+  }
+
+  private static Optional<String> value(String key, Map<String, String> own, Config broker) {
+    return Optional.ofNullable(own.get(key)).or(() -> setting("log." + key, broker));
+  }
+
+  private static Optional<String> setting(String key, Config config) {
+    return Optional.ofNullable(config.get(key)).map(ConfigEntry::value);
+  }
+
+  /**
+   * Returns a note if this retention deletes restored records, or is stricter than that of the
+   * backup.
+   */
+  Optional<String> warning(ClusterSnapshot.Topic topic, RecordStatistics records, Instant now) {
+    String name = topic.name();
+    Retention original = of(topic);
+    if (records
+        .oldest(name)
+        .filter(oldest -> Duration.between(oldest, now).toMillis() > millis)
+        .isPresent()) {
+      return Optional.of(
+          "%s has a retention.ms of %d, and restored records are older. Brokers delete these records soon, unless you increase retention.ms"
+              .formatted(name, millis));
+    }
+    if (records.maxPartitionBytes(name) > bytes) {
+      return Optional.of(
+          "%s has a retention.bytes of %d, and a restored partition is larger without compression. Brokers may delete its oldest records soon, unless you increase retention.bytes"
+              .formatted(name, bytes));
+    }
+    if (policy.contains("compact") && !original.policy.contains("compact")) {
+      return stricter(name, "cleanup.policy", policy, original.policy);
+    }
+    if (millis >= original.millis && bytes >= original.bytes) {
+      return Optional.empty();
+    }
+    if (!original.policy.contains("delete")) {
+      return stricter(name, "cleanup.policy", policy, original.policy);
+    }
+    return millis < original.millis
+        ? stricter(name, "retention.ms", text(millis), text(original.millis))
+        : stricter(name, "retention.bytes", text(bytes), text(original.bytes));
+  }
+
+  private static String text(long limit) {
+    return Long.toString(limit == UNLIMITED ? -1 : limit);
+  }
+
+  private static Optional<String> stricter(
+      String topic, String key, String value, String original) {
+    return Optional.of(
+        "%s has a %s of %s (in the backup: %s). Brokers delete records that the original cluster would keep, unless you change %s"
+            .formatted(topic, key, value, original, key));
+  }
+}
