@@ -29,7 +29,11 @@ public record KafkaWrite(Kind kind, List<Delta> deltas, List<Delta> effective) {
     /** Elects preferred leaders, or changes the registered brokers or the members of the quorum. */
     ROLES,
     /** Writes znodes in the rollback of a migration to KRaft. */
-    ZNODES
+    ZNODES,
+    /** Sets the committed offsets of a consumer group. */
+    GROUP_OFFSETS,
+    /** Changes the settings of groups or of client metrics subscriptions. */
+    CLIENT_SETTINGS
   }
 
   /** Creates a request that changes no values. */

@@ -57,10 +57,29 @@ record KafkaWrites(ReadValues read) {
                       : KafkaWrite.Kind.UNCLEAN_ELECTION);
           case "unregisterBroker", "addRaftVoter", "removeRaftVoter" ->
               KafkaWrite.of(KafkaWrite.Kind.ROLES);
+          case "alterConsumerGroupOffsets" -> KafkaWrite.of(KafkaWrite.Kind.GROUP_OFFSETS);
           default ->
-              new KafkaWrite(
-                  KafkaWrite.Kind.VALUES, deltas(method, arguments.get(0)).distinct().toList());
+              method.equals("incrementalAlterConfigs")
+                      && configuresClients((Map<?, ?>) arguments.get(0))
+                  ? KafkaWrite.of(KafkaWrite.Kind.CLIENT_SETTINGS)
+                  : new KafkaWrite(
+                      KafkaWrite.Kind.VALUES, deltas(method, arguments.get(0)).distinct().toList());
         });
+  }
+
+  /**
+   * Checks for settings of groups or client metrics. Older clients lack these types of resources.
+   */
+  private static boolean configuresClients(Map<?, ?> changes) {
+    Set<Boolean> areOfClients =
+        changes.keySet().stream()
+            .map(resource -> ((ConfigResource) resource).type().name())
+            .map(Set.of("GROUP", "CLIENT_METRICS")::contains)
+            .collect(Collectors.toSet());
+    if (areOfClients.size() > 1) {
+      throw unknown("One request for the settings of clients and of topics or brokers");
+    }
+    return areOfClients.contains(true);
   }
 
   private static boolean validatesOnly(Object options) {

@@ -77,10 +77,22 @@ class KafkaWritesTest {
     "close, ",
     "updateFeatures, FEATURES",
     "unregisterBroker, ROLES",
+    "alterConsumerGroupOffsets, GROUP_OFFSETS",
     "deleteTopics, VALUES"
   })
   void findsKindOfRequest(String method, KafkaWrite.@Nullable Kind expected) {
     assertThat(kind(method, List.of())).isEqualTo(Optional.ofNullable(expected));
+  }
+
+  @Test
+  void separatesSettingsOfClientsFromOthers() {
+    ConfigResource metrics = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "all");
+
+    assertThat(kind("incrementalAlterConfigs", Map.of(metrics, List.of())))
+        .contains(KafkaWrite.Kind.CLIENT_SETTINGS);
+    assertThatThrownBy(
+            () -> kind("incrementalAlterConfigs", Map.of(metrics, List.of(), TOPIC, List.of())))
+        .isInstanceOf(UnsupportedOperationException.class);
   }
 
   @Test

@@ -24,7 +24,8 @@ final class KafkaEffects {
   static List<Effect> of(KafkaWrite write) {
     return switch (write.kind()) {
       case VALUES -> ofValues(write);
-      case FEATURES, UNCLEAN_ELECTION, ZNODES -> List.of(new Effect.Operation(write.kind()));
+      case FEATURES, UNCLEAN_ELECTION, ZNODES, GROUP_OFFSETS, CLIENT_SETTINGS ->
+          List.of(new Effect.Operation(write.kind()));
       case ROLES -> List.of();
     };
   }

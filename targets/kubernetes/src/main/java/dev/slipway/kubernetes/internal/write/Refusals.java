@@ -85,6 +85,8 @@ record Refusals(WriteScope scope) {
       case FEATURES -> "raise the feature versions, after which a downgrade is not possible";
       case UNCLEAN_ELECTION -> "elect leaders that are not in sync";
       case ZNODES -> "write to ZooKeeper";
+      case GROUP_OFFSETS -> "set the offsets of a consumer group";
+      case CLIENT_SETTINGS -> "change the settings of a group or of a client metrics subscription";
       case VALUES, ROLES -> "change Kafka";
     };
   }

@@ -31,6 +31,8 @@ public final class WriteLog {
       case FEATURES -> add("raise", "feature versions");
       case UNCLEAN_ELECTION -> add("elect", "leaders that are not in sync");
       case ZNODES -> add("change", "znodes");
+      case GROUP_OFFSETS -> add("set", "offsets of groups");
+      case CLIENT_SETTINGS -> add("change", "settings of groups or client metrics");
       // These follow from other changes.
       case ROLES -> {}
     }
