@@ -33,8 +33,8 @@ public interface Restore {
    * Restores a backup from a store. Returns when the cluster has the whole content.
    *
    * @throws BackupException if the backup is unfinished or damaged, if the cluster has other
-   *     records, or if the cluster or the store fails; an unfinished backup and other records are
-   *     found before the first record is written
+   *     records, if another change has the cluster's lock, or if the cluster or the store fails; an
+   *     unfinished backup and other records are found before the first record is written
    */
   BackupReport from(BackupStore store);
 

@@ -1,5 +1,7 @@
 package dev.slipway.backup;
 
+import dev.slipway.core.internal.restore.ClientSource;
+import dev.slipway.core.internal.restore.RestoreAdmission;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.verify.KafkaClients;
 import dev.slipway.verify.internal.request.KafkaErrors;
@@ -7,6 +9,9 @@ import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,12 +30,39 @@ final class BackupClientFactory {
 
   private final Map<String, Object> settings;
 
+  private final Optional<RestoreAdmission> admission;
+
   BackupClientFactory(Map<String, Object> settings) {
+    this(settings, Optional.empty());
+  }
+
+  private BackupClientFactory(Map<String, Object> settings, Optional<RestoreAdmission> admission) {
     this.settings = settings;
+    this.admission = admission;
+  }
+
+  /** Returns a factory whose admin clients submit each changing request before they send it. */
+  BackupClientFactory subjectTo(RestoreAdmission other) {
+    return new BackupClientFactory(settings, Optional.of(other));
+  }
+
+  /** Returns the admission of the requests; empty if the target has none. */
+  Optional<RestoreAdmission> admission() {
+    return admission;
+  }
+
+  /** Throws if the restore has lost the cluster's lock. Call it before each record is sent. */
+  void requireLease() {
+    admission.ifPresent(RestoreAdmission::requireLease);
   }
 
   KafkaRequests admin() {
-    return KafkaRequests.open(settings).eachWithin(Timeout.adaptive(Duration.ofMinutes(1)));
+    KafkaRequests opened =
+        ClientSource.in(settings)
+            .map(source -> KafkaRequests.of(source.open(Admin.class)))
+            .orElseGet(() -> KafkaRequests.open(settings))
+            .eachWithin(Timeout.adaptive(Duration.ofMinutes(1)));
+    return admission.map(opened::subjectTo).orElse(opened);
   }
 
   /** Creates a consumer that reads only committed records and belongs to no group. */
@@ -45,7 +77,8 @@ final class BackupClientFactory {
     // This limits the memory for the data of each broker. Larger records are still delivered
     // (KIP-74).
     config.put("fetch.max.bytes", 8 * MEBIBYTE);
-    return KafkaClients.making(
+    return open(
+        Consumer.class,
         () ->
             new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
   }
@@ -68,8 +101,16 @@ final class BackupClientFactory {
     config.put("compression.type", "lz4");
     config.put("max.request.size", Math.max(MEBIBYTE, largest + FRAME));
     config.put("buffer.memory", Math.max(64L * MEBIBYTE, 2L * largest));
-    return KafkaClients.making(
+    return open(
+        Producer.class,
         () -> new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer()));
+  }
+
+  @SuppressWarnings("unchecked") // The clients of a source have bytes as keys and values.
+  private <T> T open(Class<? super T> type, Supplier<T> real) {
+    return ClientSource.in(settings)
+        .map(source -> (T) source.open(type))
+        .orElseGet(() -> KafkaClients.making(real));
   }
 
   /** Returns the message of a failure, which says so if this thread was interrupted. */

@@ -5,6 +5,8 @@ import dev.slipway.core.backup.BackupProgress;
 import dev.slipway.core.backup.BackupReport;
 import dev.slipway.core.backup.BackupStore;
 import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.restore.ExtendedRestore;
+import dev.slipway.core.internal.restore.RestoreAdmission;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.problem.BackupException;
@@ -27,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Restores a backup into a cluster. */
-final class KafkaRestore implements Restore {
+final class KafkaRestore implements ExtendedRestore {
   private final String cluster;
   private final BackupClientFactory clients;
   private final Optional<SecurityPlan> security;
@@ -50,6 +52,11 @@ final class KafkaRestore implements Restore {
   }
 
   @Override
+  public Restore subjectTo(RestoreAdmission admission) {
+    return new KafkaRestore(cluster, clients.subjectTo(admission), security, listener);
+  }
+
+  @Override
   public BackupReport from(Path folder) {
     return from(new FolderStore(folder));
   }
@@ -61,6 +68,14 @@ final class KafkaRestore implements Restore {
       try (KafkaRequests kafka = clients.admin();
           var consumer = clients.consumer()) {
         TopicRestorer topics = new TopicRestorer(kafka, consumer, clients, backup.snapshot());
+        RestoredChanges changes =
+            new RestoredChanges(
+                backup.snapshot(),
+                new RestoredPermissions(backup.snapshot(), security).acls(),
+                topics::formerSettings);
+        clients
+            .admission()
+            .ifPresent(admission -> admission.accept(changes::contains, changes.requests()));
         OffsetTranslator translation = new OffsetTranslator(backup.snapshot().offsets());
         RecordStatistics records = write(backup, topics.prepare(), translation);
         topics.requireAlone(translation.counts());
@@ -96,7 +111,8 @@ final class KafkaRestore implements Restore {
       ProgressReporter progress =
           new ProgressReporter(
               listener, backup.records(), () -> backup.records() - translation.passed());
-      RecordSender sender = new RecordSender(producer, earlier, translation, progress);
+      RecordSender sender =
+          new RecordSender(producer, clients::requireLease, earlier, translation, progress);
       backup.read(sender::send);
       sender.flush();
       progress.end();

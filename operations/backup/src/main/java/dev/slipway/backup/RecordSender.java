@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordSender {
   private final Producer<byte[], byte[]> producer;
+  private final Runnable requireLease;
   private final RestoreProgress earlier;
   private final OffsetTranslator translation;
   private final ProgressReporter progress;
@@ -30,14 +31,17 @@ final class RecordSender {
   /**
    * Creates a sender for one restore.
    *
+   * @param requireLease throws if no further record may be sent
    * @param earlier the records that an interrupted restore has already written
    */
   RecordSender(
       Producer<byte[], byte[]> producer,
+      Runnable requireLease,
       RestoreProgress earlier,
       OffsetTranslator translation,
       ProgressReporter progress) {
     this.producer = producer;
+    this.requireLease = requireLease;
     this.earlier = earlier;
     this.translation = translation;
     this.progress = progress;
@@ -70,6 +74,7 @@ final class RecordSender {
   }
 
   private void send(TopicPartition to, BackupRecord record, long place) {
+    requireLease.run();
     try {
       Future<RecordMetadata> unused =
           producer.send(

@@ -83,7 +83,8 @@ record RestoreMarker(
       former.forEach(
           (topic, settings) ->
               sent.add(
-                  producer.send(
+                  send(
+                      producer,
                       new ProducerRecord<>(
                           name,
                           0,
@@ -115,7 +116,7 @@ record RestoreMarker(
       if (!limit.until(
           CHECK_INTERVAL,
           () ->
-              (await(producer.send(record)).timestamp() == own)
+              (await(send(producer, record)).timestamp() == own)
                   == (type == TimestampType.CREATE_TIME))) {
         throw new BackupException(
             "brokers don't apply the settings of topics within "
@@ -123,6 +124,12 @@ record RestoreMarker(
                 + "; restore again to continue");
       }
     }
+  }
+
+  private Future<RecordMetadata> send(
+      Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
+    clients.requireLease();
+    return producer.send(record);
   }
 
   private RecordMetadata await(Future<RecordMetadata> sent) {

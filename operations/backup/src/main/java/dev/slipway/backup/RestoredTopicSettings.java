@@ -58,6 +58,11 @@ final class RestoredTopicSettings {
     existing.putAll(marker.read());
   }
 
+  /** Returns the own settings that an existing topic gets back; empty for other topics. */
+  Optional<Map<String, String>> former(String topic) {
+    return Optional.ofNullable(existing.get(topic));
+  }
+
   /** Gives existing topics the temporary settings, unless an interrupted restore has done so. */
   void keepRecordsOf(List<String> topics, Map<String, String> keeping) {
     Map<String, Map<String, String>> former = new HashMap<>();

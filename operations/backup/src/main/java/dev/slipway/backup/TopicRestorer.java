@@ -170,6 +170,11 @@ final class TopicRestorer {
     return settings.applyFinal(topic -> Math.min(topic.copies(), brokers), records);
   }
 
+  /** Returns the replaced settings of a topic; empty if the restore creates the topic. */
+  Optional<Map<String, String>> formerSettings(String topic) {
+    return settings.former(topic);
+  }
+
   /** Deletes the marker topic, which ends the restore. */
   void finish() {
     new TopicWriter(kafka).delete(List.of(markerTopic()));

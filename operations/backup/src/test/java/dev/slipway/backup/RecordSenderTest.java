@@ -83,6 +83,7 @@ class RecordSenderTest {
       MockProducer<byte[], byte[]> producer, RestoreProgress progress) {
     return new RecordSender(
         producer,
+        () -> {},
         progress,
         new OffsetTranslator(List.of()),
         new ProgressReporter(message -> {}, 2, () -> 0));

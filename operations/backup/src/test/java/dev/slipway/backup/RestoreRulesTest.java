@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.backup.ClusterSnapshot.Acl;
 import dev.slipway.backup.ClusterSnapshot.Topic;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
+import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.BackupException;
+import dev.slipway.verify.internal.request.AclPlans;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -264,6 +269,78 @@ class RestoreRulesTest {
     } else {
       assertThat(warning.orElseThrow()).startsWith(expected);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders, false, partitions, 1, true",
+    "orders, false, partitions, 2, false",
+    "orders, false, retention.ms, -1, true",
+    "orders, false, retention.ms, 5, true",
+    "orders, false, retention.ms, 7, false",
+    "orders, false, retention.bytes, , true",
+    "orders, false, segment.ms, , false",
+    "orders, false, min.insync.replicas, 1, true",
+    "orders, false, min.insync.replicas, 3, false",
+    "orders, true, retention.ms, -1, true",
+    "orders, true, retention.ms, 7, true",
+    "orders, true, retention.ms, 5, false",
+    "orders, true, retention.ms, , false",
+    "orders, true, retention.bytes, , true",
+    "orders, true, min.insync.replicas, , false",
+    "orders, false, '', , false",
+    "other, false, retention.ms, -1, false",
+    "__slipway-restore-id, false, '', , true",
+    "__slipway-restore-other, false, '', , false"
+  })
+  void acceptsOnlyChangesOfTopicsThatFollowFromBackup(
+      String topic, boolean exists, String path, @Nullable String after, boolean isAccepted) {
+    RestoredChanges changes =
+        new RestoredChanges(
+            snapshot(1, null),
+            ACLS,
+            name -> Optional.of(Map.of("retention.ms", "7")).filter(any -> exists));
+
+    assertThat(changes.contains(Delta.of(new Subject.Topic(topic), path, "0", after)))
+        .isEqualTo(isAccepted);
+  }
+
+  @Test
+  void acceptsOnlyOtherChangesThatFollowFromBackup() {
+    ClusterSnapshot snapshot =
+        new ClusterSnapshot(
+            1,
+            "id",
+            "shop",
+            "id",
+            "",
+            List.of(),
+            List.of(new ClusterSnapshot.GroupOffset("billing", "orders", 0, 1, "")),
+            ACLS,
+            List.of(),
+            null,
+            Map.of("log.retention.ms", "5"),
+            List.of(),
+            List.of());
+    RestoredChanges changes =
+        new RestoredChanges(snapshot, ACLS.subList(2, 3), name -> Optional.empty());
+    Set<AclPlan> restored = Set.of(AclPlans.of(AclsAndQuotas.binding(ACLS.get(2))));
+    Set<AclPlan> other = Set.of(AclPlans.of(AclsAndQuotas.binding(ACLS.get(0))));
+
+    assertThat(changes.requests()).containsExactly(KafkaWrite.Kind.GROUP_OFFSETS);
+    assertThat(
+            List.of(
+                Delta.ofAcls(Set.of(), restored).get(0),
+                Delta.of(new Subject.Settings(), "log.retention.ms", 9, 5)))
+        .allMatch(changes::contains);
+    assertThat(
+            List.of(
+                Delta.ofAcls(restored, Set.of()).get(0),
+                Delta.ofAcls(Set.of(), other).get(0),
+                Delta.of(new Subject.Settings(), "log.retention.ms", 9, 4),
+                Delta.of(new Subject.Settings(), "log.retention.bytes", 9, null),
+                Delta.of(new Subject.Password("User:ann"), "password", "x", null)))
+        .noneMatch(changes::contains);
   }
 
   private static Topic topic(Map<String, String> settings) {

@@ -1,6 +1,9 @@
 package dev.slipway.kubernetes;
 
+import dev.slipway.core.backup.BackupProvider;
+import dev.slipway.core.backup.Restore;
 import dev.slipway.core.internal.layout.Racks;
+import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.model.CheckReturnValue;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
@@ -30,9 +33,11 @@ import dev.slipway.kubernetes.internal.engine.Deletion;
 import dev.slipway.kubernetes.internal.engine.PartitionRecovery;
 import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.replica.Rebalancing;
+import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.Failures;
+import dev.slipway.kubernetes.internal.session.LeasedRestore;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -507,6 +512,28 @@ public final class KubernetesDeployment implements Deployment {
    */
   public List<String> recoverPartitions() {
     return change(ClusterCall.Kind.RECOVERY, "RecoverPartitions", PartitionRecovery::run);
+  }
+
+  /**
+   * {@inheritDoc} The restore holds the cluster's Lease, like a deployment. It fails with a {@link
+   * dev.slipway.core.problem.BackupException} if another deployment is changing the cluster, or if
+   * it loses the Lease. The timeout of the target doesn't limit its duration.
+   */
+  @Override
+  @CheckReturnValue
+  public Restore restore() {
+    BackupProvider provider = BackupProvider.load();
+    Map<String, Object> settings =
+        access
+            .nodes()
+            .clients(adminListener())
+            .map(ClientSource::asSettings)
+            .orElseGet(this::clientSettings);
+    return new LeasedRestore(
+        target,
+        ChangeEvent.of(LeasedRestore.ACTION, target.cluster()),
+        this::plan,
+        plan -> provider.restore(plan, settings));
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.Failures;
+import dev.slipway.kubernetes.internal.session.LeasedRestore;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import dev.slipway.strimzi.internal.deploying.Plans;
@@ -256,16 +257,28 @@ public final class StrimziDeployment implements Deployment {
 
   /**
    * {@inheritDoc} A secured cluster gets no ACLs and quotas from the backup, since the operator
-   * would delete them.
+   * would delete them. The restore holds the cluster's Lease. It fails with a {@link
+   * dev.slipway.core.problem.BackupException} if another deployment is changing the cluster, or if
+   * it loses the Lease.
    */
   @Override
   @CheckReturnValue
   public Restore restore() {
-    ClusterSpec.Builder spec = spec().toBuilder();
+    BackupProvider provider = BackupProvider.load();
+    Map<String, Object> settings = clientSettings();
+    return new LeasedRestore(
+        target,
+        new ChangeEvent(LeasedRestore.ACTION, "Secret", Names.of(plan.spec()).state()),
+        this::plan,
+        present -> provider.restore(withoutOtherUsers(present), settings));
+  }
+
+  private static ClusterPlan withoutOtherUsers(ClusterPlan plan) {
+    ClusterSpec.Builder spec = plan.spec().toBuilder();
     plan.spec()
         .security()
         .ifPresent(security -> spec.security(security.toBuilder().deleteOtherUsers(true).build()));
-    return BackupProvider.load().restore(Plans.withSpec(plan, spec.build()), clientSettings());
+    return Plans.withSpec(plan, spec.build());
   }
 
   /**

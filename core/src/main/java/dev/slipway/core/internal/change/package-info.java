@@ -2,6 +2,7 @@
 @API(
     status = API.Status.INTERNAL,
     consumers = {
+      "dev.slipway.backup.*",
       "dev.slipway.kubernetes.*",
       "dev.slipway.spring.*",
       "dev.slipway.strimzi.*",

@@ -53,12 +53,16 @@ import org.apache.kafka.clients.admin.ElectLeadersResult;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.ListClientMetricsResourcesResult;
+import org.apache.kafka.clients.admin.ListConsumerGroupsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTopicsResult;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
@@ -216,6 +220,15 @@ final class ModelAdmin {
           create(
               DescribeProducersResult.class,
               each(ModelAdmin.<Collection<TopicPartition>>as(arguments[0]), this::producers));
+      case "listOffsets" ->
+          create(
+              ListOffsetsResult.class,
+              each(
+                  ModelAdmin.<Map<TopicPartition, OffsetSpec>>as(arguments[0]).keySet(),
+                  key -> offset(key, as(arguments[0]))));
+      // The model has no groups and no subscriptions.
+      case "listConsumerGroups" -> result(ListConsumerGroupsResult.class, List::of);
+      case "listClientMetricsResources" -> result(ListClientMetricsResourcesResult.class, List::of);
       case "describeConfigs" ->
           create(
               DescribeConfigsResult.class,
@@ -322,6 +335,16 @@ final class ModelAdmin {
     return new DescribeProducersResult.PartitionProducerState(List.of());
   }
 
+  private Object offset(TopicPartition key, Map<TopicPartition, OffsetSpec> requested) {
+    TopicModel.Partition partition = ModelClients.withLeader(kafka, key);
+    return new ListOffsetsResult.ListOffsetsResultInfo(
+        requested.get(key) instanceof OffsetSpec.EarliestSpec
+            ? ModelClients.firstOffset(partition)
+            : partition.nextOffset,
+        -1,
+        Optional.empty());
+  }
+
   private Object createTopics(Collection<NewTopic> topics) {
     Map<String, NewTopic> byName =
         topics.stream().collect(Collectors.toMap(NewTopic::name, topic -> topic));
@@ -338,7 +361,10 @@ final class ModelAdmin {
     }
     TopicModel topic = new TopicModel();
     if (request.replicasAssignments() == null) {
-      addPartitions(topic, request.numPartitions(), request.replicationFactor());
+      addPartitions(
+          topic,
+          request.numPartitions(),
+          request.replicationFactor() < 0 ? defaultReplicas() : request.replicationFactor());
     } else {
       new TreeMap<>(request.replicasAssignments())
           .values()
@@ -352,6 +378,11 @@ final class ModelAdmin {
         topic.partitions.size(),
         request.replicationFactor(),
         new Config(List.of()));
+  }
+
+  private int defaultReplicas() {
+    return Integer.parseInt(
+        kafka.settings(kafka.brokers().get(0)).getOrDefault("default.replication.factor", "1"));
   }
 
   private void grow(String name, NewPartitions request) {
@@ -451,6 +482,8 @@ final class ModelAdmin {
       own.replaceAll(SettingValues::canonical);
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, own);
       sources.put(ConfigEntry.ConfigSource.DEFAULT_CONFIG, kafka.topicDefaults());
+    } else if (resource.isDefault()) {
+      sources.put(ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, kafka.dynamic(""));
     } else {
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG, kafka.dynamic(resource.name()));
       sources.put(ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, kafka.dynamic(""));

@@ -2,6 +2,7 @@ package dev.slipway.it.simulation;
 
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
@@ -50,23 +51,28 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
 
   @Override
   public ClusterAdmin admin(ListenerPlan listener) {
-    return new KafkaAdmin(
-        KafkaRequests.of(
-            ModelAdmin.of(
-                kafka(),
-                (name, writes, request) ->
-                    caller.toKafka(
-                        name,
-                        writes,
-                        outcome ->
-                            request.apply(
-                                kafka().brokers().stream()
-                                        .anyMatch(
-                                            broker ->
-                                                accepts(broker, listener.port(), listener)
-                                                    && kafka().hasQuorum(broker))
-                                    ? outcome
-                                    : ModelAdmin.Outcome.LOST_REQUEST)))));
+    return new KafkaAdmin(KafkaRequests.of(ModelAdmin.of(kafka(), connection(listener))));
+  }
+
+  @Override
+  public Optional<ClientSource> clients(ListenerPlan listener) {
+    return Optional.of(new ModelClients(kafka(), connection(listener)));
+  }
+
+  private ModelAdmin.Connection connection(ListenerPlan listener) {
+    return (name, writes, request) ->
+        caller.toKafka(
+            name,
+            writes,
+            outcome ->
+                request.apply(
+                    kafka().brokers().stream()
+                            .anyMatch(
+                                broker ->
+                                    accepts(broker, listener.port(), listener)
+                                        && kafka().hasQuorum(broker))
+                        ? outcome
+                        : ModelAdmin.Outcome.LOST_REQUEST));
   }
 
   private boolean accepts(ServerProcess broker, int port, ListenerPlan client) {

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.access;
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.LogEnd;
 import dev.slipway.core.internal.protocol.LogEndClient;
+import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.migration.MetadataStores;
@@ -40,6 +41,11 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
   @Override
   public ClusterAdmin admin(ListenerPlan listener) {
     return target.admins().open(access.endpoint(listener), access::forwardingError);
+  }
+
+  @Override
+  public Optional<ClientSource> clients(ListenerPlan listener) {
+    return Optional.empty();
   }
 
   @Override

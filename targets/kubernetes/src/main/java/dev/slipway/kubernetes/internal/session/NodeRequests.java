@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.probe.BrokerSecurity;
 import dev.slipway.core.internal.protocol.LogEnd;
+import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.migration.MetadataInventory;
 import dev.slipway.core.migration.ZooKeeperMetadata;
@@ -27,6 +28,9 @@ import java.util.OptionalInt;
 public interface NodeRequests extends BrokerSecurity.Source {
   /** Opens an admin client through a listener. */
   ClusterAdmin admin(ListenerPlan listener);
+
+  /** Returns the clients of a restore at a listener; empty if Kafka's own clients connect to it. */
+  Optional<ClientSource> clients(ListenerPlan listener);
 
   /** Requests the status of the KRaft quorum from these controllers. */
   ControllerLook quorum(List<VoterPlan> voters, Duration limit);

@@ -1,0 +1,9 @@
+/** The interfaces by which a target locks a restore and admits its requests. */
+@API(
+    status = API.Status.INTERNAL,
+    consumers = {"dev.slipway.backup.*", "dev.slipway.kubernetes.*"})
+@NullMarked
+package dev.slipway.core.internal.restore;
+
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.core.backup.BackupProvider;
+import dev.slipway.core.backup.BackupStore;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A backup of the model of Kafka, in memory. */
+final class ModelBackup implements BackupStore {
+  private final Map<String, byte[]> files = new ConcurrentHashMap<>();
+
+  private ModelBackup() {}
+
+  /**
+   * Backs up the present topics, records, settings, quotas and ACLs with Slipway's own code. No
+   * event happens meanwhile.
+   *
+   * @throws dev.slipway.core.problem.BackupException if a partition has no leader
+   */
+  static BackupStore of(Simulation simulation) {
+    ClusterPlan plan;
+    try (KubernetesDeployment cluster =
+        new Caller(simulation).target.attach(Layout.CLUSTER, simulation.namespace)) {
+      plan = cluster.plan();
+    }
+    ModelClients clients =
+        new ModelClients(
+            simulation.kafka,
+            (name, writes, request) -> request.apply(ModelAdmin.Outcome.RESPONSE));
+    return simulation.read(
+        () -> {
+          BackupStore store = new ModelBackup();
+          BackupProvider.load().backup(plan, clients.asSettings()).to(store);
+          return store;
+        });
+  }
+
+  @Override
+  public Set<String> names() {
+    return Set.copyOf(files.keySet());
+  }
+
+  @Override
+  public void write(String name, Content content) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    content.writeTo(bytes);
+    files.put(name, bytes.toByteArray());
+  }
+
+  @Override
+  public InputStream read(String name) throws IOException {
+    byte[] bytes = files.get(name);
+    if (bytes == null) {
+      throw new NoSuchFileException(name);
+    }
+    return new ByteArrayInputStream(bytes);
+  }
+
+  @Override
+  public String toString() {
+    return "the model's backup";
+  }
+}

@@ -1,0 +1,293 @@
+package dev.slipway.it.simulation;
+
+import static dev.slipway.dsl.Slipway.cluster;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.slipway.core.backup.BackupProvider;
+import dev.slipway.core.backup.BackupReport;
+import dev.slipway.core.backup.BackupStore;
+import dev.slipway.core.backup.Restore;
+import dev.slipway.core.internal.restore.ExtendedRestore;
+import dev.slipway.core.internal.restore.RestoreAdmission;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.BackupException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.internal.session.ChangeEvent;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
+import dev.slipway.kubernetes.internal.session.LeasedRestore;
+import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.testing.ApiServerExtension;
+import dev.slipway.verify.internal.request.KafkaRequests;
+import io.fabric8.kubernetes.api.model.Event;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a restore loses no record, holds the Lease, and changes only what its backup has. */
+@Tag("api-server")
+class RestoreSimulationTest {
+  @RegisterExtension
+  static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
+
+  private static final String RETENTION = "log.retention.ms";
+  private static final String QUARTER = Long.toString(Duration.ofDays(90).toMillis());
+  private static final List<String> TOPICS = List.of("specified", "other");
+  private static final AclBinding ALLOW = acl("User:*", AclPermissionType.ALLOW);
+  private static final AclBinding DENY = acl("User:eve", AclPermissionType.DENY);
+
+  /**
+   * The number of tests among which the kills are divided. Each continued restore waits a second.
+   */
+  private static final int STRIDE = 2;
+
+  private final Simulation simulation = Simulation.start(API.client());
+  private final KafkaModel kafka = simulation.kafka;
+  private final Caller caller = new Caller(simulation);
+  private final ClusterSpec spec =
+      cluster(Layout.CLUSTER)
+          .kraft()
+          .kafka(
+              brokers ->
+                  brokers
+                      .brokers(1)
+                      .setting("log.retention.hours", "168")
+                      .topic("specified", topic -> topic.partitions(1)))
+          .inNamespace(simulation.namespace)
+          .build();
+
+  @BeforeAll
+  static void createNodes() {
+    KubernetesModel.createNodes(API.client());
+  }
+
+  @AfterEach
+  void checkInvariants() {
+    simulation.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, STRIDE})
+  void losesNoRecordAfterKillAtAnyWrite(int first) {
+    BackupStore store = backUp();
+    simulation.checkAfterEachEvent(
+        () ->
+            simulation.require(
+                !kafka.acls.contains(ALLOW) || kafka.acls.contains(DENY),
+                "a permission precedes its denial"));
+    for (int write = first; ; write += STRIDE) {
+      Caller killed = new Caller(simulation, new Fault(Fault.Kind.KILL, write), other -> {});
+      try {
+        restore(killed, store);
+      } catch (Caller.Killed e) {
+        simulation.expireLease();
+        // The deletion of the marker topic ends the restore.
+        if (!killed.writes.contains("kafka/deleteTopics")) {
+          restore(caller, store);
+        }
+      }
+
+      assertThat(kafka.expiries).as("after a kill at write " + write).isEmpty();
+      for (String name : TOPICS) {
+        assertThat(values(name)).containsExactly("old", "new");
+        assertThat(kafka.settings(topic(name))).containsEntry("retention.ms", QUARTER);
+      }
+      assertThat(topic("specified").settings).isEmpty();
+      assertThat(kafka.acls).containsOnly(ALLOW, DENY);
+      if (!killed.isKilled()) {
+        assertThat(write).isGreaterThan(15);
+        assertThat(killed.writes.stream().filter(name -> name.startsWith("kafka/")).toList())
+            .endsWith("kafka/createAcls", "kafka/createAcls", "kafka/deleteTopics");
+        return;
+      }
+      empty();
+    }
+  }
+
+  @Test
+  void namesTopicWhoseRetentionDeletesRecords() {
+    BackupStore store = backUp();
+    simulation.change(
+        "a retention is set by hand",
+        () -> topic("specified").settings.put("retention.ms", "86400000"));
+
+    assertThat(restore(caller, store).notes())
+        .filteredOn(note -> note.contains("retention"))
+        .singleElement()
+        .asString()
+        .startsWith("specified has a retention.ms of 86400000, and restored records are older");
+    assertThat(kafka.expiries).extracting(KafkaModel.Expiry::topic).containsExactly("specified");
+    assertThat(simulation.lease().get()).isNull();
+    assertThat(API.client().v1().events().inNamespace(simulation.namespace).list().getItems())
+        .extracting(Event::getReason)
+        .contains("RestoreFinished");
+  }
+
+  @Test
+  void excludesOtherChangesAndSendsNoRecordWithoutLease() {
+    BackupStore store = backUp();
+    caller.before(
+        "kafka/createPartitions",
+        () ->
+            caller.before(
+                "kafka/produce",
+                () -> {
+                  try (KubernetesDeployment other = attach(new Caller(simulation))) {
+                    assertThatThrownBy(other::rebalance)
+                        .hasMessageContaining("is being changed by");
+                  }
+                  caller.pauseBeforeNextWrite(simulation::takeLease);
+                }));
+
+    assertThatThrownBy(() -> restore(caller, store))
+        .satisfies(failsWith(FailureCode.CONCURRENT_CHANGE));
+
+    assertThat(TOPICS.stream().flatMap(name -> values(name).stream())).hasSize(1);
+  }
+
+  @Test
+  void refusesChangesThatDoNotFollowFromBackup() {
+    BackupStore store = backUp();
+    AtomicReference<RestoreAdmission> admission = new AtomicReference<>();
+    Restore restore = exposingAdmission(admission);
+    caller.before(
+        "kafka/createAcls",
+        () -> {
+          Admin admin =
+              KafkaRequests.of(simulation.admin())
+                  .subjectTo(Objects.requireNonNull(admission.get()))
+                  .admin();
+          assertThatThrownBy(() -> admin.deleteAcls(List.of(DENY.toFilter())))
+              .hasMessageContaining("delete an ACL of User:eve");
+          assertThatThrownBy(() -> admin.alterConsumerGroupOffsets("billing", Map.of()))
+              .hasMessageContaining("set the offsets");
+          admin.deleteTopics(List.of("other"));
+        });
+
+    assertThatThrownBy(() -> restore.from(store))
+        .satisfies(failsWith(FailureCode.NOT_APPROVED))
+        .hasMessageContaining("delete topic other");
+
+    assertThat(values("other")).containsExactly("old", "new");
+  }
+
+  /**
+   * Returns the restore of a deployment, whose admission a test can use for requests of its own.
+   */
+  private Restore exposingAdmission(AtomicReference<RestoreAdmission> admission) {
+    ClusterPlan plan;
+    try (KubernetesDeployment deployment = attach(caller)) {
+      plan = deployment.plan();
+    }
+    ExtendedRestore real =
+        (ExtendedRestore)
+            BackupProvider.load()
+                .restore(plan, new ModelClients(kafka, caller::toKafka).asSettings());
+    Restore exposing =
+        (Restore)
+            Proxy.newProxyInstance(
+                Restore.class.getClassLoader(),
+                new Class<?>[] {ExtendedRestore.class},
+                (proxy, subjectTo, arguments) -> {
+                  admission.set((RestoreAdmission) arguments[0]);
+                  return subjectTo.invoke(real, arguments);
+                });
+    ClusterRef cluster = ClusterRef.of(spec);
+    return new LeasedRestore(
+        TargetContext.of(caller.options, cluster),
+        ChangeEvent.of(LeasedRestore.ACTION, cluster),
+        () -> plan,
+        any -> exposing);
+  }
+
+  private static Consumer<Throwable> failsWith(FailureCode code) {
+    return failure ->
+        assertThat(failure)
+            .isInstanceOf(BackupException.class)
+            .cause()
+            .isInstanceOfSatisfying(
+                ProvisioningException.class, cause -> assertThat(cause.code()).isEqualTo(code));
+  }
+
+  /** Backs up records that only a retention by hand has kept, and empties the cluster. */
+  private BackupStore backUp() {
+    new Caller(simulation).target.deploy(spec).close();
+    simulation.admin().createTopics(List.of(new NewTopic("other", 1, (short) 1)));
+    simulation.admin().createPartitions(Map.of("specified", NewPartitions.increaseTo(2)));
+    simulation.change(
+        "the original gets its content",
+        () -> {
+          kafka.dynamic("").put(RETENTION, QUARTER);
+          kafka.acls.addAll(List.of(ALLOW, DENY));
+          for (String name : TOPICS) {
+            TopicModel.Partition partition = topic(name).partitions.get(0);
+            partition.append(Instant.now().minus(Duration.ofDays(30)).toEpochMilli(), "a", "old");
+            partition.append(Instant.now().toEpochMilli(), "b", "new");
+          }
+        });
+    BackupStore store = ModelBackup.of(simulation);
+    empty();
+    return store;
+  }
+
+  /** Returns the model to the state after the deployment. */
+  private void empty() {
+    simulation.change(
+        "the cluster is replaced by a new one",
+        () -> {
+          kafka.topics.keySet().removeAll(TOPICS);
+          kafka.dynamic("").remove(RETENTION);
+          kafka.acls.clear();
+        });
+    simulation.admin().createTopics(List.of(new NewTopic("specified", 1, (short) 1)));
+  }
+
+  private KubernetesDeployment attach(Caller by) {
+    return by.target.attach(Layout.CLUSTER, simulation.namespace);
+  }
+
+  private BackupReport restore(Caller by, BackupStore store) {
+    try (KubernetesDeployment deployment = attach(by)) {
+      return deployment.restore().from(store);
+    }
+  }
+
+  private TopicModel topic(String name) {
+    return Objects.requireNonNull(kafka.topics.get(name));
+  }
+
+  private List<String> values(String name) {
+    return topic(name).partitions.get(0).records().stream().map(StoredRecord::value).toList();
+  }
+
+  private static AclBinding acl(String principal, AclPermissionType permission) {
+    return new AclBinding(
+        new ResourcePattern(ResourceType.TOPIC, "other", PatternType.LITERAL),
+        new AccessControlEntry(principal, "*", AclOperation.READ, permission));
+  }
+}
