@@ -79,6 +79,8 @@ class ArchitectureTest {
         Map.entry(WriteRules.KUBERNETES_HAS_ONE_WRITER, ".evict()"),
         Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "Factory.open("),
         Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "Admin.deleteAcls("),
+        Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "Producer.send("),
+        Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "TopicWriter.delete("),
         Map.entry(WriteRules.ZOOKEEPER_HAS_ONE_WRITER, "ZooKeeperClient.delete("),
         Map.entry(Rules.FAILURES_STATE_THEIR_CODE, "ApplyException.<init>("),
         Map.entry(Rules.ONLY_DEADLINE_WAITS, "Thread.sleep("),
@@ -195,6 +197,17 @@ class ArchitectureTest {
                 .filter(field -> StaticState.of(field).isPresent())
                 .map(JavaField::getFullName))
         .containsExactlyInAnyOrderElementsOf(Rules.ALLOWED_STATIC_STATE);
+  }
+
+  @Test
+  void listsOnlyClassesThatWriteToKafka() {
+    assertThat(
+            CLASSES.stream()
+                .filter(
+                    type ->
+                        type.getAccessesFromSelf().stream().anyMatch(WriteRules::avoidsAdmission))
+                .map(type -> type.getName().replaceAll("\\$.*", "")))
+        .containsAll(WriteRules.KAFKA_WRITERS);
   }
 
   @Test

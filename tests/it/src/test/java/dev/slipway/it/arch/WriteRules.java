@@ -7,8 +7,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,6 +19,7 @@ final class WriteRules {
 
   private static final String BASE = "dev.slipway.";
   private static final String KUBERNETES = BASE + "kubernetes.internal.";
+  private static final String ADMIN = BASE + "verify.internal.admin.";
   private static final String FABRIC8 = "io.fabric8.kubernetes.client.";
 
   /** The methods of fabric8 that read. Every other one counts as a change. */
@@ -71,36 +74,94 @@ final class WriteRules {
         && !READS.matcher(target.getName()).matches();
   }
 
+  /** The classes of all modules that change Kafka, or open a client that can. */
+  static final List<String> KAFKA_WRITERS =
+      List.of(
+          // They pass each client that they open to WriteAdmission.
+          KUBERNETES + "access.KubernetesAccess",
+          KUBERNETES + "access.NetworkRequests",
+          BASE + "strimzi.internal.deploying.StrimziAccess",
+          // The layer of requests, and ClusterAdmin. They use the client that their caller has
+          // opened.
+          BASE + "core.probe.ClusterAdmin",
+          BASE + "verify.KafkaAdminFactory",
+          BASE + "verify.internal.request.KafkaRequests",
+          BASE + "verify.internal.request.TopicWriter",
+          ADMIN + "ControllerMembership",
+          ADMIN + "Features",
+          ADMIN + "KafkaAdmin",
+          ADMIN + "KafkaReplicaAdmin",
+          ADMIN + "PasswordSynchronizer",
+          ADMIN + "ScramCredentials",
+          ADMIN + "TopicSynchronizer",
+          ADMIN + "UncleanElection",
+          ADMIN + "UserSynchronizer",
+          // A restore. On Kubernetes, BackupClientFactory makes its admin client subject to the
+          // admission.
+          BASE + "backup.AclRestorer",
+          BASE + "backup.BrokerSettings",
+          BASE + "backup.ConfigResources",
+          BASE + "backup.KafkaRestore",
+          BASE + "backup.RestoredTopicSettings",
+          BASE + "backup.TopicRestorer",
+          // The records of a restore. The Lease is checked before each one.
+          BASE + "backup.RecordSender",
+          BASE + "backup.RestoreMarker",
+          // The probes of verify(), which write only their own topic.
+          BASE + "verify.ClusterVerifier",
+          BASE + "verify.RoundTrip",
+          ADMIN + "ProbeTopic",
+          // A probe that opens a ClusterAdmin only to read settings.
+          BASE + "verify.BrokerSettingsProbe",
+          // Embedded clusters, which have no Lease and no admission.
+          BASE + "embedded.EmbeddedEntities",
+          BASE + "embedded.EmbeddedSecurity",
+          BASE + "embedded.ScramPasswords",
+          BASE + "node.internal.admin.AdminCommands",
+          BASE + "node.internal.admin.ClusterReset",
+          BASE + "node.internal.admin.KeptCluster",
+          // The test kit and the fixtures. They are the Kafka clients of a test.
+          BASE + "junit5.TopicAdmin",
+          BASE + "junit5.change.Ledger",
+          BASE + "spring.ClusterPreparation",
+          BASE + "spring.EmbeddedBroker",
+          BASE + "testkit.RecordWriter",
+          BASE + "testkit.TestClient",
+          BASE + "testkit.internal.AdminChanges",
+          // The records that a twin gets from its original.
+          BASE + "verify.existing.RecordCopier",
+          // A record that the user sends from the page.
+          BASE + "page.TopicRequests",
+          // The records of the demo, which uses only the public API.
+          BASE + "quickstart.MessageRoundTrip");
+
   static final ArchRule KAFKA_CLIENTS_ARE_ADMITTED =
       noClasses()
           .that(
-              resideInAnyPackage(
-                  BASE + "kubernetes..",
-                  BASE + "strimzi..",
-                  BASE + "bitnami..",
-                  BASE + "k3s..",
-                  "..fixture.write.."))
-          .and(
-              not(Rules.within(
-                      KUBERNETES + "access.KubernetesAccess",
-                      KUBERNETES + "access.NetworkRequests",
-                      BASE + "strimzi.internal.deploying.StrimziAccess"))
-                  .as("don't pass their clients to WriteAdmission"))
+              not(Rules.within(KAFKA_WRITERS.toArray(String[]::new))).as("are no listed exception"))
           .should()
           .accessTargetWhere(
               describe(
                   "opens a ClusterAdmin, or changes Kafka without one",
-                  access -> avoidsAdmission(access.getTarget())))
+                  WriteRules::avoidsAdmission))
           .because("KubernetesAccess.admin() submits each change to WriteAdmission");
 
-  private static boolean avoidsAdmission(AccessTarget target) {
+  static boolean avoidsAdmission(JavaAccess<?> access) {
+    AccessTarget target = access.getTarget();
     String owner = target.getOwner().getName();
     String name = target.getName();
     if (owner.matches("org\\.apache\\.kafka\\.clients\\.admin\\.Admin(Client)?")) {
       return !name.matches("(describe|list).*|close|create");
     }
-    return owner.startsWith(BASE + "verify.internal.admin.")
-        || owner.equals(BASE + "verify.internal.request.TopicWriter")
+    if (target.getOwner().isAssignableTo("org.apache.kafka.clients.producer.Producer")) {
+      return name.startsWith("send");
+    }
+    if (owner.equals(BASE + "verify.internal.request.TopicWriter")) {
+      return !name.matches("<init>|kafka|defaults|(await|validate).*");
+    }
+    return (owner.startsWith(ADMIN)
+            && KAFKA_WRITERS.contains(owner)
+            && !access.getOriginOwner().getName().startsWith(ADMIN))
         || (owner.equals(BASE + "verify.internal.request.KafkaRequests")
             && name.equals("configure"))
         || (target.getOwner().isAssignableTo(BASE + "core.probe.ClusterAdmin$Factory")
