@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.internal.node.ServerPod;
 import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,7 +32,7 @@ record ClusterStatusReader(TargetContext target) {
         .map(pods::get)
         .allMatch(pod -> pod != null && PodHealth.isReady(pod))) {
       try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
-        ClusterDiagnoser.of(target.client(), access)
+        ClusterDiagnoser.of(target.client(), access, () -> HeldUpgrade.read(target))
             .nodes()
             .forEach(failure -> problems.put(failure.node(), failure.reason()));
       }

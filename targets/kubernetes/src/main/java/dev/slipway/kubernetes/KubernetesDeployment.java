@@ -37,6 +37,7 @@ import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.Failures;
+import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.LeasedRestore;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -463,7 +464,7 @@ public final class KubernetesDeployment implements Deployment {
    */
   @CheckReturnValue
   public Diagnosis diagnose() {
-    return read(() -> ClusterDiagnoser.of(target.client(), access));
+    return read(() -> ClusterDiagnoser.of(target.client(), access, () -> HeldUpgrade.read(target)));
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.slipway.kubernetes.internal.session.ClusterLease.HolderSteps;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.LastFailure;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -75,6 +76,7 @@ record ManagedStatusReader(TargetContext target) {
                         last ->
                             phase != Phase.FAILED
                                 || last.deployment().equals(AnnotationKey.UNFINISHED.of(read))));
+    String hold = HeldUpgrade.line(state);
     List<String> steps =
         phase == Phase.READY || phase == Phase.DEGRADED
             ? List.of()
@@ -95,7 +97,7 @@ record ManagedStatusReader(TargetContext target) {
                 last ->
                     new Failure(
                         last.knownCode(),
-                        last.message(),
+                        last.message() + hold,
                         last.isRetryable(),
                         Instant.ofEpochMilli(last.epochMillis()))));
   }
@@ -120,7 +122,8 @@ record ManagedStatusReader(TargetContext target) {
         target.cluster().prefix()
             + "the last change is unfinished."
             + " The process that made the change was interrupted or killed, or lost its connection."
-            + "\n  fix: repeat the interrupted call, such as deploy(...)",
+            + "\n  fix: repeat the interrupted call, such as deploy(...)"
+            + HeldUpgrade.line(Optional.of(state)),
         true,
         state.getMetadata().getManagedFields().stream()
             .flatMap(fields -> Stream.ofNullable(fields.getTime()))
@@ -154,7 +157,7 @@ record ManagedStatusReader(TargetContext target) {
                         PodHealth.of(pod).map(PodHealth::reason).stream(),
                         terminating.stream()
                             .filter(claim -> claim.podName().equals(node.name()))
-                            .map(TerminatingClaim::reason))
+                            .map(claim -> claim.reason() + HeldUpgrade.line(Optional.of(state))))
                     .collect(Collectors.joining("; "));
         nodes.add(new Node(node.name(), workload.role(), reason.isEmpty(), reason));
       }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
@@ -99,21 +100,20 @@ class AdmissionSimulationTest {
     deploy(plain);
     caller.before("pods/shop-broker-0", () -> setByHand("orders", "-1"));
 
-    assertThatThrownBy(
-            () ->
-                update(
-                    caller,
-                    spec ->
-                        Pair.BUFFER
-                            .after
-                            .apply(spec)
-                            .editTopic("audit", topic -> topic.setting(RETENTION, DAY))
-                            .editTopic(
-                                "orders", topic -> topic.setting("compression.type", "zstd")),
-                    Risk.Kind.DELETES_DATA))
-        .satisfies(hasCode(FailureCode.NOT_APPROVED));
+    update(
+        caller,
+        spec ->
+            Pair.BUFFER
+                .after
+                .apply(spec)
+                .editTopic("audit", topic -> topic.setting(RETENTION, DAY))
+                .editTopic("orders", topic -> topic.setting("compression.type", "zstd")),
+        Risk.Kind.DELETES_DATA);
 
-    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
+    assertThat(settings("orders"))
+        .containsEntry(RETENTION, "-1")
+        .containsEntry("compression.type", "zstd");
+    assertThat(settings("audit")).containsEntry(RETENTION, DAY);
   }
 
   @Test
@@ -154,13 +154,11 @@ class AdmissionSimulationTest {
     Caller next = new Caller(simulation);
 
     update(next, spec -> spec.editTopic("other", topic -> {}), Risk.Kind.DELETES_DATA);
-    assertThatThrownBy(() -> update(next, change)).satisfies(hasCode(FailureCode.NOT_APPROVED));
+    update(next, change, Risk.Kind.DELETES_DATA);
 
     assertThat(simulation.kafka.topics).containsKey("other");
-    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
-    update(next, change, Risk.Kind.DELETES_DATA);
     assertThat(settings("orders"))
-        .containsEntry(RETENTION, DAY)
+        .containsEntry(RETENTION, "-1")
         .containsEntry("compression.type", "zstd");
   }
 
@@ -170,8 +168,9 @@ class AdmissionSimulationTest {
     killBeforeKafka(retention(MONTH));
     setByHand("orders", "-1");
 
-    assertThatThrownBy(() -> update(new Caller(simulation), spec -> spec))
-        .satisfies(hasCode(FailureCode.NOT_APPROVED));
+    assertThat(update(new Caller(simulation), spec -> spec).warnings())
+        .extracting(Problem::place)
+        .contains("kafka.topics[orders].settings[retention.ms]");
 
     assertThat(settings("orders")).containsEntry(RETENTION, "-1");
   }
@@ -332,8 +331,8 @@ class AdmissionSimulationTest {
     return spec.withoutTopic("orders").editTopic("orders", topic -> topic.partitions(3));
   }
 
-  private void update(Caller by, UnaryOperator<ClusterSpec> change, Risk.Kind... risks) {
-    by.target.update(Layout.CLUSTER, simulation.namespace, change, risks);
+  private Changes update(Caller by, UnaryOperator<ClusterSpec> change, Risk.Kind... risks) {
+    return by.target.update(Layout.CLUSTER, simulation.namespace, change, risks);
   }
 
   private void deploy(ClusterSpec spec) {

@@ -43,7 +43,7 @@ record Announcements(Changes diff, Map<String, Map<String, String>> settings, Li
     /** The stored plan, annotations and files from which the next call continues this one. */
     PROGRESS(
         write ->
-            (write.resource().matches("configmaps|secrets")
+            (write.resource().matches("configmaps|secrets|persistentvolumeclaims")
                     && write.detail().equals("slipway-notes"))
                 || (write.resource().equals("configmaps") && write.name().endsWith("-slipway"))
                 || write.isOfTakeover()),

@@ -1,5 +1,7 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.core.backup.BackupStore;
+import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterNode;
 import dev.slipway.it.simulation.WalkCalls.Call;
 import dev.slipway.it.simulation.WalkCalls.Option;
@@ -29,6 +31,7 @@ enum CallStep implements Walk.Kind {
   STOP_NODE(4, "stop", "kill", "start", "restart"),
   DELETE(4, "delete"),
   DELETE_WITH_VOLUMES(1, "deleteWithVolumes"),
+  RESTORE(2, "restore"),
   TAKEOVER(30, "takeOver", "rollBack", "finish"),
   FOLLOW_ERROR(30),
   FOLLOW_LOSS_MANUAL(8),
@@ -85,6 +88,7 @@ enum CallStep implements Walk.Kind {
         deleteWithVolumes(walk);
         calls.run(calls.deploy(Edit.NONE), dice);
       }
+      case RESTORE -> restore(walk, dice);
       case TAKEOVER -> walk.foreign.ifPresent(release -> takeOver(walk, release, dice));
       case FOLLOW_ERROR ->
           calls
@@ -160,6 +164,25 @@ enum CallStep implements Walk.Kind {
                   });
               kafka.deleteWithVolumes();
             }));
+  }
+
+  /** Replaces the cluster by a new one with its backup, and repeats a restore that fails. */
+  private static void restore(Walk walk, Dice dice) {
+    BackupStore backup;
+    try {
+      backup = ModelBackup.of(walk.simulation);
+    } catch (ProvisioningException unavailable) {
+      return;
+    }
+    walk.note("backup()");
+    if (deleteWithVolumes(walk) && walk.calls.run(walk.calls.deploy(Edit.NONE))) {
+      Call restore = attached(walk, "restore()", kafka -> kafka.restore().from(backup));
+      walk.tell(walk.records::beginRestore);
+      if (!walk.calls.run(restore, dice)) {
+        walk.calls.run(restore);
+      }
+      walk.tell(walk.records::endRestore);
+    }
   }
 
   private static void stopNode(Walk walk, Dice dice) {

@@ -125,7 +125,7 @@ class CallsSimulationTest {
         });
     caller.reads.clear();
     ManagedClusterStatus failed = status();
-    assertThat(caller.reads).hasSizeLessThanOrEqualTo(5).allMatch(read -> read.startsWith("http"));
+    assertThat(caller.reads).hasSizeLessThanOrEqualTo(6).allMatch(read -> read.startsWith("http"));
     assertThat(failed.phase()).isEqualTo(Phase.FAILED);
     assertThat(failed.lastFailure().orElseThrow().code()).isEqualTo(FailureCode.NODES_NOT_READY);
     assertThat(failed.lastFailure().orElseThrow().message()).contains("shop-broker-1");

@@ -134,6 +134,20 @@ class ModelContractTest {
     }
   }
 
+  @Test
+  void deletesRecordsAsRealBrokers() throws Exception {
+    try (Deployment kafka = EmbeddedTarget.create().deploy(RetentionContract.SPEC)) {
+      RetentionContract.check(kafka, started(kafka.plan(), Layout.DEDICATED));
+    }
+  }
+
+  @Test
+  void authorizesAsRealBroker() throws Exception {
+    try (Deployment kafka = EmbeddedTarget.create().deploy(AuthorizerContract.SPEC)) {
+      AuthorizerContract.check(kafka);
+    }
+  }
+
   private static String outcome(KafkaFuture<?> response) throws InterruptedException {
     try {
       response.get();
@@ -337,22 +351,26 @@ class ModelContractTest {
   }
 
   /** Returns a model whose servers have the files of a plan. */
-  private static Brokers model(ClusterPlan plan, Layout layout) {
+  private static KafkaModel started(ClusterPlan plan, Layout layout) {
     KafkaModel kafka = new KafkaModel();
-    Consumer<NodePlan> start =
-        node -> {
-          Map<String, String> files =
-              Map.of(
-                  node.name() + ".properties",
-                  node.config().whenKnown().orElseThrow().render(),
-                  node.name() + ".myid",
-                  Integer.toString(node.id()),
-                  "members",
-                  layout == Layout.ZOOKEEPER ? "" : Integer.toString(plan.voters().get(0).id()));
-          kafka.start(
-              new ServerProcess(node.name(), plan.spec().kafka().version(), files, () -> files));
-        };
-    plan.nodes().forEach(start);
+    plan.nodes().forEach(node -> kafka.start(process(plan, layout, node)));
+    return kafka;
+  }
+
+  private static ServerProcess process(ClusterPlan plan, Layout layout, NodePlan node) {
+    Map<String, String> files =
+        Map.of(
+            node.name() + ".properties",
+            node.config().whenKnown().orElseThrow().render(),
+            node.name() + ".myid",
+            Integer.toString(node.id()),
+            "members",
+            layout == Layout.ZOOKEEPER ? "" : Integer.toString(plan.voters().get(0).id()));
+    return new ServerProcess(node.name(), plan.spec().kafka().version(), files, () -> files);
+  }
+
+  private static Brokers model(ClusterPlan plan, Layout layout) {
+    KafkaModel kafka = started(plan, layout);
     Admin admin =
         ModelAdmin.of(
             kafka,
@@ -363,6 +381,8 @@ class ModelContractTest {
               return request.apply(ModelAdmin.Outcome.RESPONSE);
             });
     return new Brokers(
-        admin, () -> kafka.stop(plan.broker(2).name()), () -> start.accept(plan.broker(2)));
+        admin,
+        () -> kafka.stop(plan.broker(2).name()),
+        () -> kafka.start(process(plan, layout, plan.broker(2))));
   }
 }

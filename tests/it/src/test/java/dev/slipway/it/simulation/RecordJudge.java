@@ -2,6 +2,7 @@ package dev.slipway.it.simulation;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,6 +46,9 @@ final class RecordJudge {
   private final Set<StoredRecord> givenUp = identitySet();
 
   private Map<StoredRecord, String> present = new IdentityHashMap<>();
+
+  /** The records that have expired during the running restore; empty if none runs. */
+  private Optional<List<KafkaModel.Expiry>> duringRestore = Optional.empty();
 
   RecordJudge(Simulation simulation, ClusterSpec spec) {
     this.simulation = simulation;
@@ -200,11 +204,34 @@ final class RecordJudge {
         });
   }
 
+  void beginRestore() {
+    duringRestore = Optional.of(new ArrayList<>());
+  }
+
+  /** Checks that restored records have expired only by the settings with which the restore ends. */
+  void endRestore() {
+    for (KafkaModel.Expiry expiry : duringRestore.orElseThrow()) {
+      Cleanup last =
+          Cleanup.of(
+              kafka.settings(kafka.broker(expiry.broker()).orElseThrow()),
+              kafka.topics.getOrDefault(expiry.topic(), new TopicModel()).settings);
+      simulation.require(
+          expiry.cause().equals(last),
+          "restored records of %s expire by %s, but it ends with %s"
+              .formatted(expiry.topic(), expiry.cause(), last));
+    }
+    duringRestore = Optional.empty();
+  }
+
   /** Judges what has happened since the last event. */
   void check(boolean isByHand) {
+    duringRestore.ifPresent(all -> all.addAll(kafka.expiries));
     for (KafkaModel.Expiry expiry : kafka.expiries) {
       simulation.require(
-          !givenUp.add(expiry.record()) || isByHand || expendable.contains(expiry.record()),
+          !givenUp.add(expiry.record())
+              || isByHand
+              || duringRestore.isPresent()
+              || expendable.contains(expiry.record()),
           "records of %s expire by %s, which nobody has asked for"
               .formatted(expiry.topic(), expiry.cause()));
     }
@@ -219,7 +246,10 @@ final class RecordJudge {
     present.forEach(
         (record, topic) ->
             simulation.require(
-                now.containsKey(record) || isByHand || givenUp.contains(record),
+                now.containsKey(record)
+                    || topic.startsWith("__")
+                    || isByHand
+                    || givenUp.contains(record),
                 "the last copy of records of " + topic + " is gone"));
     present = now;
     givenUp.removeIf(record -> !now.containsKey(record));

@@ -1,11 +1,8 @@
 package dev.slipway.it.simulation;
 
-import static dev.slipway.testing.FailureCodes.hasCode;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.it.released.Release;
 import dev.slipway.it.released.ReleasedUpdateSpecs;
@@ -103,7 +100,9 @@ class ReleasedUpdatesSimulationTest {
                 new ConfigResource(ConfigResource.Type.TOPIC, "orders"),
                 Condition.set("retention.bytes", "-1")));
 
-    assertThatThrownBy(() -> update(spec -> spec)).satisfies(hasCode(FailureCode.NOT_APPROVED));
+    assertThat(update(spec -> spec).warnings())
+        .extracting(Problem::place)
+        .contains("kafka.topics[orders].settings[retention.bytes]");
 
     assertThat(settings("orders")).containsEntry("retention.bytes", "-1");
   }

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -245,7 +246,10 @@ class TenantsSimulationTest {
     tenants.lockOutByHand("red");
     tenants.update(target, spec -> spec.withoutUser("red"));
 
-    assertThat(simulation.kafka.acls).noneMatch(acl -> acl.entry().principal().equals("User:red"));
+    assertThat(simulation.kafka.acls)
+        .filteredOn(acl -> acl.entry().principal().equals("User:red"))
+        .extracting(acl -> acl.entry().permissionType())
+        .containsExactly(AclPermissionType.DENY);
   }
 
   @Test

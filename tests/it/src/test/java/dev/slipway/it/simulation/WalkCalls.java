@@ -229,8 +229,11 @@ final class WalkCalls {
         });
   }
 
-  /** Runs a call. It may be killed, and somebody may use a tool of Kafka while it runs. */
-  void run(Call call, Dice dice) {
+  /**
+   * Runs a call, and returns whether it has succeeded. It may be killed, and somebody may use a
+   * tool of Kafka while it runs.
+   */
+  boolean run(Call call, Dice dice) {
     Fault fault =
         switch (dice.weighted(70, 22, 4, 4)) {
           case 0 -> Fault.NONE;
@@ -256,7 +259,7 @@ final class WalkCalls {
                     }
                   }));
     }
-    run(call, caller);
+    return run(call, caller);
   }
 
   /** Runs a call that nothing disturbs, and returns whether it has succeeded. */

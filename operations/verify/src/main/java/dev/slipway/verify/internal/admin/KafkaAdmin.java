@@ -19,7 +19,7 @@ import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.verify.internal.existing.KafkaReleases;
-import dev.slipway.verify.internal.request.BrokerSettings;
+import dev.slipway.verify.internal.request.BrokerReader;
 import dev.slipway.verify.internal.request.KafkaErrors;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.Response;
@@ -171,13 +171,13 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   @Override
   public Map<Integer, Map<String, SettingInForce>> settings(
       Collection<String> keys, Collection<Integer> brokers) {
-    return new BrokerSettings(kafka).read(keys, brokers);
+    return new BrokerReader(kafka).settings(keys, brokers);
   }
 
   @Override
   public void change(int broker, Map<String, Optional<String>> settings, Duration timeout) {
     within(timeout)
-        .configure(BrokerSettings.resource(broker), settings)
+        .configure(BrokerReader.resource(broker), settings)
         .get("settings of broker " + broker + " can't be changed");
   }
 
@@ -195,7 +195,7 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
         .await(
             kafka
                 .admin()
-                .describeConfigs(brokers.stream().map(BrokerSettings::resource).toList())
+                .describeConfigs(brokers.stream().map(BrokerReader::resource).toList())
                 .all())
         .forEach((broker, config) -> refused.addAll(deleteOwnSettings(broker, config, timeout)));
     return refused;
@@ -210,7 +210,7 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   private List<String> deleteOwnSettings(ConfigResource broker, Config config, Duration timeout) {
     Map<String, Map<String, Optional<String>>> own = new TreeMap<>();
     config.entries().stream()
-        .filter(BrokerSettings::isOfOneBroker)
+        .filter(BrokerReader::isOfOneBroker)
         .map(ConfigEntry::name)
         .forEach(
             name ->

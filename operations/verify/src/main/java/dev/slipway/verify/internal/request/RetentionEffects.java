@@ -88,7 +88,7 @@ final class RetentionEffects {
         throw KafkaErrors.timeout("no broker is registered");
       }
       running =
-          new Retentions(new BrokerSettings(kafka).read(Retentions.OF_BROKERS, brokers).values());
+          new Retentions(new BrokerReader(kafka).settings(Retentions.OF_BROKERS, brokers).values());
     }
     return running;
   }

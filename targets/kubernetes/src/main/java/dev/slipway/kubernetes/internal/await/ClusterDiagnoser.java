@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.await;
 
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
@@ -9,15 +10,37 @@ import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds out why a cluster doesn't serve, from its state at one moment. */
 public final class ClusterDiagnoser {
   private ClusterDiagnoser() {}
 
-  /** Returns the diagnosis. Nothing in the cluster is changed. */
-  public static Diagnosis of(KubernetesClient client, KubernetesAccess access) {
+  /**
+   * Returns the diagnosis. Nothing in the cluster is changed.
+   *
+   * @param caveat returns a text that follows the advice, if there is any
+   */
+  public static Diagnosis of(
+      KubernetesClient client, KubernetesAccess access, Supplier<String> caveat) {
+    Diagnosis found = of(client, access);
+    List<NodeFailure> nodes = new ArrayList<>(found.nodes());
+    List<Diagnosis.Loss> losses = new ArrayList<>(found.losses());
+    if (!losses.isEmpty()) {
+      Diagnosis.Loss last = losses.remove(losses.size() - 1);
+      losses.add(new Diagnosis.Loss(last.nodes(), last.consequence(), last.fix() + caveat.get()));
+    } else if (!nodes.isEmpty()) {
+      NodeFailure last = nodes.remove(nodes.size() - 1);
+      nodes.add(
+          new NodeFailure(last.node(), last.reason() + caveat.get(), last.log(), last.lastLines()));
+    }
+    return new Diagnosis(found.cluster(), nodes, losses);
+  }
+
+  private static Diagnosis of(KubernetesClient client, KubernetesAccess access) {
     ClusterPlan plan = access.plan();
     List<String> namespaces = PodNames.namespaces(plan);
     try (PodWatch watch = PodWatch.open(client, plan.name(), namespaces)) {

@@ -4,7 +4,6 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,11 +28,14 @@ final class Finalization {
       // With ZooKeeper, the current specification is the last stage that the update has asked for.
       return marker.contains(REQUESTED) || (!marker.isEmpty() && !usesKraft(stored));
     }
-    Optional<BrokerProtocol> before = BrokerProtocol.of(current.kafka());
-    Optional<BrokerProtocol> after = BrokerProtocol.of(next.kafka());
+
     return (usesKraft(next) && !usesKraft(current))
         || !next.migration().equals(current.migration())
-        || (before.isPresent() && after.isPresent() && after.get().compareTo(before.get()) > 0);
+        || BrokerProtocol.of(current.kafka())
+            .flatMap(
+                before ->
+                    BrokerProtocol.of(next.kafka()).filter(after -> after.compareTo(before) > 0))
+            .isPresent();
   }
 
   private static boolean usesKraft(ClusterSpec spec) {

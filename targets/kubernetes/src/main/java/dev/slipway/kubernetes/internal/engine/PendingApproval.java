@@ -1,17 +1,25 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.Preconditions;
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The check that the changes of a deployment must pass, until the first change is made. */
 final class PendingApproval {
@@ -83,12 +91,21 @@ final class PendingApproval {
     if (check.isPresent()) {
       consume(stage, context.reader().read(stage.rendered()));
     } else if (!isRequired) {
-      context
-          .target()
-          .admission()
-          .accept(
-              SpecifiedChanges.of(
-                  difference, !context.target().options().transition().holdsBeforeFinalizing()));
+      context.target().admission().accept(ofSpecification(difference));
     }
+  }
+
+  /** Returns what a deployment without an approval accepts in one stage. */
+  private Acceptance ofSpecification(Difference difference) {
+    ClusterPlan plan = difference.rendered().plan();
+    return new SpecifiedChanges(
+        plan,
+        new PlannedSettings(difference.rendered()).all(),
+        difference.leftovers().stream().map(ResourceRef::of).collect(Collectors.toSet()),
+        !difference.scaling().leaving().isEmpty()
+            || DeployedSpec.owner(plan.name(), difference.observed().all(ConfigMap.class))
+                .filter(state -> !AnnotationKey.LEAVING.of(state).isEmpty())
+                .isPresent(),
+        !context.target().options().transition().holdsBeforeFinalizing());
   }
 }

@@ -10,14 +10,9 @@ import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
-import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.session.ClusterClaims;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
-import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.Effect;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Map;
 import java.util.Optional;
@@ -62,19 +57,6 @@ final class SpecifiedChanges implements Acceptance {
     this.finalizes = finalizes;
   }
 
-  static SpecifiedChanges of(Difference difference, boolean finalizes) {
-    ClusterPlan plan = difference.rendered().plan();
-    return new SpecifiedChanges(
-        plan,
-        new PlannedSettings(difference.rendered()).all(),
-        difference.leftovers().stream().map(ResourceRef::of).collect(Collectors.toSet()),
-        !difference.scaling().leaving().isEmpty()
-            || DeployedSpec.owner(plan.name(), difference.observed().all(ConfigMap.class))
-                .filter(state -> !AnnotationKey.LEAVING.of(state).isEmpty())
-                .isPresent(),
-        finalizes);
-  }
-
   @Override
   public boolean covers(Effect effect) {
     if (effect instanceof Effect.Deletion deletion) {
@@ -85,8 +67,7 @@ final class SpecifiedChanges implements Acceptance {
               && ClusterClaims.isOfControllers(plan.spec(), deletion.object()));
     }
     if (effect instanceof Effect.Expansion expansion) {
-      return expansion.claim() instanceof PersistentVolumeClaim claim
-          && ClusterClaims.isOfNodes(plan.spec(), claim);
+      return ClusterClaims.isOfNodes(plan.spec(), (PersistentVolumeClaim) expansion.claim());
     }
     if (effect instanceof Effect.Value value) {
       return isPlanned(value.delta());

@@ -16,6 +16,7 @@ import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
 import dev.slipway.kubernetes.internal.session.FieldManagers;
+import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -185,7 +186,12 @@ final class StoppedPods {
   private void runUnderLease(
       String action, String step, BiConsumer<TargetContext, ProgressTracker> change) {
     TargetContext call = target.newCall();
-    ChangeEvent.of(action, call.cluster()).run(call, () -> runUnderLease(call, step, change));
+    HeldUpgrade.advising(
+        call,
+        () -> {
+          ChangeEvent.of(action, call.cluster()).run(call, () -> runUnderLease(call, step, change));
+          return true;
+        });
   }
 
   private void runUnderLease(

@@ -23,26 +23,28 @@ public final class HeldUpgrade {
 
   private static final String FINDING = "An upgrade or a migration of this cluster is held.";
   private static final String FIX =
-      "deploy with holdBeforeFinalizing() of the target, unless you want to finalize it";
+      "use holdBeforeFinalizing() of the target, unless you want to finalize it";
 
   private HeldUpgrade() {}
-
-  private static boolean isStoredIn(ConfigMap state) {
-    return !AnnotationKey.HELD.of(state).isEmpty();
-  }
 
   /** Returns the line that follows advice; empty if nothing is held. */
   public static String line(Optional<ConfigMap> state) {
     return state
-        .filter(HeldUpgrade::isStoredIn)
-        .map(held -> "\n  " + FINDING + " So " + FIX + ".")
+        .filter(read -> !AnnotationKey.HELD.of(read).isEmpty())
+        .map(held -> "\n  " + FINDING + " If you deploy, " + FIX + ".")
         .orElse("");
   }
 
   /** Returns warnings, followed by one about the hold if they may advise a deployment. */
   public static List<Problem> after(List<Problem> warnings, TargetContext target) {
     Problem hold =
-        new Problem(ProblemCode.PART_SKIPPED, Severity.WARNING, "kafka.version", "", FINDING, FIX);
+        new Problem(
+            ProblemCode.PART_SKIPPED,
+            Severity.WARNING,
+            "kafka.version",
+            "",
+            FINDING,
+            "if you deploy, " + FIX);
     return warnings.stream().anyMatch(warning -> warning.code() == ProblemCode.PART_SKIPPED)
             && !read(target).isEmpty()
         ? Stream.concat(warnings.stream(), Stream.of(hold)).toList()
@@ -74,7 +76,8 @@ public final class HeldUpgrade {
     };
   }
 
-  private static String read(TargetContext target) {
+  /** Reads the state, and returns its {@link #line}. */
+  public static String read(TargetContext target) {
     try {
       return target.cluster().equals(ClusterRef.NONE)
           ? ""

@@ -189,7 +189,7 @@ public final class TopicProtection {
 
   /** Refuses the same for the volumes of a deleted cluster. */
   public void requireSafeStart(SpecifiedValues deleted) {
-    requireSafeStart(deleted.retentions().keySet());
+    requireSafeStart(deleted.names());
   }
 
   private void requireSafeStart(Set<String> own) {

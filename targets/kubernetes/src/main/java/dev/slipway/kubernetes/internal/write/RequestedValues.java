@@ -4,17 +4,17 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.AclPlan;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,11 +30,10 @@ public final class RequestedValues {
   /** The request of a call that changes no value. */
   public static final RequestedValues NONE =
       new RequestedValues(
-          Optional::empty,
-          new SpecifiedValues(Map.of(), Set.of()),
-          Set.of(),
-          change -> false,
-          Set.of());
+          Optional::empty, SpecifiedValues.NONE, Set.of(), change -> false, Set.of());
+
+  /** A setting, the value that is replaced, and the new one. */
+  private static final Pattern WORD = Pattern.compile("(.*)=(.*)>.*");
 
   private final Supplier<Optional<SpecifiedValues>> stored;
   private final SpecifiedValues given;
@@ -69,24 +68,25 @@ public final class RequestedValues {
    * @param change has the effective value before, and the new one unless it is deleted
    */
   public boolean has(Delta change) {
-    Optional<String> setting = Retentions.settingOf(change.subject(), change.path());
-    if (setting.isEmpty()) {
-      return false;
-    }
-    String name = setting.get();
-    String topic = change.subject().name();
-    String present = SettingValues.canonical(name, change.before().orElse(""));
-    // A topic may have got the former default as its own value, while the default has changed.
-    boolean followsDefault =
-        change.after().isEmpty()
-            && given.own(topic, name).isEmpty()
-            && (unfinished.contains(word("", name, present))
-                || (changes("", name)
-                    && stored.get().orElseThrow().effective("", name).equals(present)));
-    return changes(topic, name)
-        || unfinished.contains(word(topic, name, present))
-        || followsDefault
-        || isPending.test(change);
+    String present = change.before().orElse("");
+    return SettingKey.of(change)
+        .filter(
+            key ->
+                changes(key)
+                    || unfinished.contains(word(key, present))
+                    || (change.after().isEmpty() && isFormerDefault(key.ofBrokers(), present))
+                    || isPending.test(change))
+        .isPresent();
+  }
+
+  /**
+   * Checks for a default that the caller changes. A topic may have got it as its own value
+   * meanwhile.
+   */
+  private boolean isFormerDefault(SettingKey key, String value) {
+    return unfinished.contains(word(key, value))
+        || (changes(key)
+            && SettingValues.areSame(key.name(), value, stored.get().orElseThrow().effective(key)));
   }
 
   /** Checks whether the caller has asked for the removal of a DENY ACL. */
@@ -97,19 +97,12 @@ public final class RequestedValues {
         || stored.get().filter(former -> former.denials().contains(digest)).isPresent();
   }
 
-  private boolean changes(String topic, String name) {
-    return stored
-        .get()
-        .filter(former -> !former.own(topic, name).equals(given.own(topic, name)))
-        .isPresent();
+  private boolean changes(SettingKey key) {
+    return stored.get().filter(former -> !former.own(key).equals(given.own(key))).isPresent();
   }
 
-  private String word(String topic, String name, String present) {
-    return "%s=%s>%s"
-        .formatted(
-            SpecifiedValues.key(topic, name),
-            SpecifiedValues.encoded(present),
-            SpecifiedValues.encoded(given.effective(topic, name)));
+  private String word(SettingKey key, String present) {
+    return key + "=" + key.encode(present) + ">" + key.encode(given.effective(key));
   }
 
   /**
@@ -120,50 +113,38 @@ public final class RequestedValues {
    * @param made the changes that Kafka has got already, which are left out
    */
   public Set<String> words(Collection<Delta> listed, Collection<Delta> made) {
-    Set<String> words = new TreeSet<>(removedDenials());
-    Map<String, Set<String>> replaced = new TreeMap<>();
-    BiConsumer<String, String> add =
-        (key, value) -> replaced.computeIfAbsent(key, first -> new TreeSet<>()).add(value);
+    List<Map.Entry<SettingKey, String>> replaced = new ArrayList<>();
     for (String word : unfinished) {
-      String[] parts = word.split("[=>]", -1);
-      String[] place = parts[0].split("/", 2);
-      if (parts.length == 3 && place.length == 2) {
-        String value = URLDecoder.decode(parts[1], StandardCharsets.UTF_8);
-        if (changes(place[0], place[1]) || word.equals(word(place[0], place[1], value))) {
-          add.accept(parts[0], value);
-        }
+      Matcher parts = WORD.matcher(word);
+      if (parts.matches()) {
+        String value = SettingKey.decode(parts.group(2));
+        SettingKey.parse(parts.group(1))
+            .filter(key -> changes(key) || word.equals(word(key, value)))
+            .ifPresent(key -> replaced.add(Map.entry(key, value)));
       }
     }
     stored
         .get()
         .ifPresent(
             former ->
-                Stream.concat(
-                        former.retentions().keySet().stream(), given.retentions().keySet().stream())
-                    .map(key -> key.split("/", 2))
-                    .filter(place -> changes(place[0], place[1]))
-                    .forEach(
-                        place ->
-                            add.accept(
-                                SpecifiedValues.key(place[0], place[1]),
-                                former.effective(place[0], place[1]))));
+                Stream.concat(former.keys().stream(), given.keys().stream())
+                    .filter(this::changes)
+                    .forEach(key -> replaced.add(Map.entry(key, former.effective(key)))));
     listed.forEach(
         change ->
-            key(change)
-                .ifPresent(key -> change.before().ifPresent(value -> add.accept(key, value))));
-    made.forEach(change -> key(change).ifPresent(replaced::remove));
-    replaced.forEach(
-        (key, values) -> {
-          String[] place = key.split("/", 2);
-          values.stream()
-              .filter(
-                  value ->
-                      Retentions.isStricter(place[1], given.effective(place[0], place[1]), value))
-              .forEach(
-                  value ->
-                      words.add(
-                          word(place[0], place[1], SettingValues.canonical(place[1], value))));
-        });
+            SettingKey.of(change)
+                .flatMap(key -> change.before().map(value -> Map.entry(key, value)))
+                .ifPresent(replaced::add));
+    Set<SettingKey> done =
+        made.stream().flatMap(change -> SettingKey.of(change).stream()).collect(Collectors.toSet());
+    Set<String> words = new TreeSet<>(removedDenials());
+    for (Map.Entry<SettingKey, String> value : replaced) {
+      SettingKey key = value.getKey();
+      if (!done.contains(key)
+          && Retentions.isStricter(key.name(), given.effective(key), value.getValue())) {
+        words.add(word(key, value.getValue()));
+      }
+    }
     return words;
   }
 
@@ -171,16 +152,7 @@ public final class RequestedValues {
   public Set<String> removedDenials() {
     return Stream.concat(
             unfinished.stream(), stored.get().stream().flatMap(former -> former.denials().stream()))
-        .filter(word -> isOfDenial(word) && !given.denials().contains(word))
+        .filter(word -> word.startsWith(SpecifiedValues.DENIAL) && !given.denials().contains(word))
         .collect(Collectors.toSet());
-  }
-
-  public static boolean isOfDenial(String word) {
-    return word.startsWith(SpecifiedValues.DENIAL);
-  }
-
-  private static Optional<String> key(Delta change) {
-    return Retentions.settingOf(change.subject(), change.path())
-        .map(name -> SpecifiedValues.key(change.subject().name(), name));
   }
 }

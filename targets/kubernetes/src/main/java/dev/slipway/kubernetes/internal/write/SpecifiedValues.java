@@ -6,42 +6,47 @@ import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/**
- * The values of a specification that decide which records stay, and who is denied.
- *
- * @param retentions the values by {@code topic/setting}. The empty topic has the defaults of the
- *     brokers.
- * @param denials a digest of each DENY ACL
- */
-public record SpecifiedValues(Map<String, String> retentions, Set<String> denials) {
+/** The values of a specification that decide which records stay, and who is denied. */
+public final class SpecifiedValues {
 
   static final String DENIAL = "deny:";
+  static final SpecifiedValues NONE = new SpecifiedValues(Map.of(), Set.of());
+
+  private final Map<SettingKey, String> settings;
+
+  /** A digest of each DENY ACL. */
+  private final Set<String> denials;
+
+  private SpecifiedValues(Map<SettingKey, String> settings, Set<String> denials) {
+    this.settings = settings;
+    this.denials = denials;
+  }
 
   public static SpecifiedValues of(ClusterPlan plan) {
-    Map<String, String> retentions = new TreeMap<>();
+    Map<SettingKey, String> settings = new HashMap<>();
     for (String name : Retentions.OF_TOPICS) {
-      retentions.put(key("", name), Retentions.inherited(name, plan.spec().kafka().settings()));
+      settings.put(
+          new SettingKey("", name), Retentions.inherited(name, plan.spec().kafka().settings()));
       for (TopicPlan topic : plan.topics()) {
         Optional.ofNullable(topic.settings().get(name))
             .ifPresent(
                 value ->
-                    retentions.put(key(topic.name(), name), SettingValues.canonical(name, value)));
+                    settings.put(
+                        new SettingKey(topic.name(), name), SettingValues.canonical(name, value)));
       }
     }
     return new SpecifiedValues(
-        retentions,
+        settings,
         PlannedUsers.aclsInKafka(plan).stream()
             .filter(AclPlan::isDenied)
             .map(SpecifiedValues::digest)
@@ -50,57 +55,60 @@ public record SpecifiedValues(Map<String, String> retentions, Set<String> denial
 
   /** Reads the {@link #words()} of an annotation. */
   public static SpecifiedValues of(Collection<String> words) {
-    Map<String, String> retentions = new TreeMap<>();
-    words.stream()
-        .map(word -> word.split("=", 2))
-        .filter(parts -> parts.length == 2)
-        .forEach(
-            parts -> retentions.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8)));
+    Map<SettingKey, String> settings = new HashMap<>();
+    for (String word : words) {
+      int sign = word.indexOf('=');
+      SettingKey.parse(word.substring(0, Math.max(0, sign)))
+          .ifPresent(key -> settings.put(key, SettingKey.decode(word.substring(sign + 1))));
+    }
     return new SpecifiedValues(
-        retentions,
+        settings,
         words.stream().filter(word -> word.startsWith(DENIAL)).collect(Collectors.toSet()));
   }
 
   /** Returns a word for each value and denial. */
   public Set<String> words() {
     Set<String> words = new TreeSet<>(denials);
-    retentions.forEach((key, value) -> words.add(key + "=" + encoded(value)));
+    settings.forEach((key, value) -> words.add(key + "=" + key.encode(value)));
     return words;
   }
 
   /** Returns the values of a cluster that has these defaults, but no topics and users yet. */
   public SpecifiedValues onlyDefaults() {
-    Map<String, String> defaults = new TreeMap<>(retentions);
-    defaults.keySet().removeIf(key -> !key.startsWith("/"));
+    Map<SettingKey, String> defaults = new HashMap<>(settings);
+    defaults.keySet().removeIf(key -> !key.topic().isEmpty());
     return new SpecifiedValues(defaults, Set.of());
   }
 
   /** Returns the defaults as settings of brokers. */
   public Map<String, String> ofBrokers() {
-    Map<String, String> settings = new TreeMap<>();
-    Retentions.OF_TOPICS.forEach(
-        name -> own("", name).ifPresent(value -> settings.put(Retentions.ofBrokers(name), value)));
-    return settings;
+    return Retentions.OF_TOPICS.stream()
+        .collect(
+            Collectors.toMap(Retentions::ofBrokers, name -> effective(new SettingKey("", name))));
   }
 
-  /** Returns the value of a topic, or for the empty name that of the brokers. */
-  public Optional<String> own(String topic, String name) {
-    return Optional.ofNullable(retentions.get(key(topic, name)));
+  /** Returns the settings that have a value, as {@code topic/setting}. */
+  public Set<String> names() {
+    return keys().stream().map(SettingKey::toString).collect(Collectors.toSet());
+  }
+
+  Set<SettingKey> keys() {
+    return settings.keySet();
+  }
+
+  Set<String> denials() {
+    return denials;
+  }
+
+  Optional<String> own(SettingKey key) {
+    return Optional.ofNullable(settings.get(key));
   }
 
   /** Returns the value of a topic, or else that of the brokers. */
-  String effective(String topic, String name) {
-    return own(topic, name)
-        .or(() -> own("", name))
-        .orElseGet(() -> Retentions.inherited(name, Map.of()));
-  }
-
-  static String key(String topic, String name) {
-    return topic + "/" + name;
-  }
-
-  static String encoded(String value) {
-    return URLEncoder.encode(value, StandardCharsets.UTF_8);
+  String effective(SettingKey key) {
+    return own(key)
+        .or(() -> own(key.ofBrokers()))
+        .orElseGet(() -> Retentions.inherited(key.name(), Map.of()));
   }
 
   static String digest(AclPlan acl) {

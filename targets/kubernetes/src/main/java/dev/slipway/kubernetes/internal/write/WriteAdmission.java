@@ -197,7 +197,7 @@ public final class WriteAdmission implements KafkaAdmission {
           || handChanges().permitsRemoval(entry.acl());
     }
     return !value.deletesRecords()
-        || Retentions.settingOf(delta.subject(), delta.path()).isEmpty()
+        || SettingKey.of(delta).isEmpty()
         || handChanges.map(decisions -> decisions.permitsLoss(delta)).orElse(true);
   }
 

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
@@ -14,11 +17,13 @@ import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.change.NotCompared.Kind;
 import dev.slipway.kubernetes.internal.change.NotCompared.Obstacle;
 import dev.slipway.kubernetes.internal.change.OptionChanges;
+import dev.slipway.kubernetes.internal.difference.TestClusters;
 import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,5 +117,49 @@ class ApprovalsTest {
         .matches(isLoss ? "(?s)NOT_APPROVED.*pass Risk.Kind." + code.kind() + " to.*" : "");
     assertThat(refusal(() -> Approvals.requireAccepted("shop", Set.of(code.kind()), changes)))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, false, true",
+    "true, true, true, false",
+    "false, true, false, false",
+    "true, false, false, false"
+  })
+  void acceptsRiskOnlyForChangeOfFunction(
+      boolean hasOwn, boolean undoes, boolean isUnfinished, boolean isRefused) {
+    Subject audit = new Subject.Topic("audit");
+    ClusterSpec spec = TestClusters.combined(3).editTopic("audit", topic -> topic.replicas(2));
+    UpdateRequest request =
+        UpdateRequest.of(
+            spec,
+            all -> all.editTopic("audit", topic -> topic.setting("retention.ms", "1")),
+            Set.of(Risk.Kind.DELETES_DATA));
+    Delta own = Delta.of(audit, "retention.ms", 9, 1);
+    Delta byHand = Delta.of(audit, Subject.Topic.REPLICAS, 3, 2);
+    List<Delta> deltas =
+        Stream.of(own, byHand).filter(delta -> delta.equals(own) ? hasOwn : undoes).toList();
+    ChangeRisk harmless = ChangeRisk.ofDeltas(RiskCode.REFUSED_REQUESTS, List.of(own, byHand));
+
+    assertThat(
+            List.of(
+                List.of(harmless, ChangeRisk.ofDeltas(RiskCode.LOWER_DURABILITY, deltas)),
+                deltas.stream()
+                    .map(
+                        delta ->
+                            delta.equals(own)
+                                ? ChangeRisk.ofChanges(RiskCode.DELETED_VOLUMES, List.of())
+                                : ChangeRisk.ofDeltas(RiskCode.LOWER_DURABILITY, List.of(delta)))
+                    .toList()))
+        .map(
+            risks ->
+                refusal(
+                    () ->
+                        Approvals.requireOnlyOwn(
+                            request, ChangeSet.of(List.of(), risks), isUnfinished)))
+        .allMatch(
+            text ->
+                text.matches(
+                    isRefused ? "(?s)NOT_APPROVED.*by hand.*audit replicas 3 → 2\n.*" : ""));
   }
 }

@@ -13,10 +13,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.NamespacesSpec;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.CompanionPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -28,6 +30,7 @@ import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
+import dev.slipway.kubernetes.internal.difference.TestClusters;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.write.Acceptance;
@@ -334,5 +337,40 @@ class DeletionPlanTest {
 
     assertThat(deletion.gracePeriod(deletion.plan().workloads().get(0)).orElse(-1))
         .isEqualTo(seconds);
+  }
+
+  @Test
+  void acceptsNoSettingThatDeletesRecords() {
+    Acceptance acceptance = deletionPlan(false, List.of(), List.of()).acceptance();
+    Subject brokers = new Subject.Settings();
+
+    assertThat(
+            List.of(
+                new Effect.Value(
+                    Delta.of(brokers, "log.retention.ms", 9, null),
+                    Set.of(RiskCode.DELETED_RECORDS)),
+                new Effect.Value(
+                    Delta.of(brokers, "min.insync.replicas", 2, 1),
+                    Set.of(RiskCode.LOWER_DURABILITY)),
+                new Effect.Operation(KafkaWrite.Kind.FEATURES)))
+        .noneMatch(acceptance::covers);
+  }
+
+  @Test
+  void keepsServedRecordsOnlyWithVolumesQuorumAndBroker() {
+    ClusterSpec spec = zookeeper(1, 1);
+    List<HasMetadata> all = running(spec);
+    ClusterSpec ephemeral =
+        TestClusters.with(spec, kafka -> kafka.storage(StorageSpec.ephemeral()));
+
+    assertThat(
+            List.of(
+                of(spec, all, false),
+                of(spec, all, true),
+                of(ephemeral, all, false),
+                of(spec, without("Pod .*zookeeper-0", all), false),
+                of(spec, without("Pod .*broker-0", all), false)))
+        .map(DeletionPlan::keepsServedRecords)
+        .containsExactly(true, false, false, false, false);
   }
 }

@@ -7,13 +7,19 @@ import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.internal.change.TopicState;
+import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.write.SpecifiedValues;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -127,5 +133,30 @@ class TopicProtectionTest {
                 Set.of("cleanup.policy", "retention.ms", "retention.bytes", "segment.ms")));
     assertThat(TopicProtection.keys(Map.of("audit", Map.of("segment.ms", Optional.of("1")))))
         .containsExactly("audit/segment.ms");
+  }
+
+  @Test
+  void comparesWithDefaultsOfDeletedCluster() {
+    SpecifiedValues deleted = SpecifiedValues.of(render(spec("log.retention.ms=9", null)).plan());
+    HasMetadata claim =
+        new PersistentVolumeClaimBuilder()
+            .withNewMetadata()
+            .withName("data-orders-broker-0")
+            .addToAnnotations(
+                "slipway.dev/specified-values",
+                CompressedText.encode(String.join(" ", deleted.words())))
+            .endMetadata()
+            .build();
+    Function<String, String> start =
+        ofBrokers ->
+            refusal(
+                () ->
+                    new TopicProtection(
+                            render(spec(ofBrokers, "retention.ms=20")),
+                            ExistingObjects.of(List.of(claim)))
+                        .requireSafeStart(deleted));
+
+    assertThat(start.apply("log.retention.ms=1")).startsWith("DATA_AT_RISK");
+    assertThat(start.apply("log.retention.ms=9")).isEmpty();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.user.QuotaEntity;
 import dev.slipway.core.internal.write.KafkaWrite;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.NamespacesSpec;
@@ -361,6 +362,36 @@ class WriteAdmissionTest {
                 send(KafkaWrite.Kind.UNCLEAN_ELECTION),
                 send(KafkaWrite.Kind.ZNODES)))
         .containsOnly(NOT_LISTED);
+  }
+
+  @Test
+  void knowsObjectsThatHoldData() {
+    assertThat(
+            List.of(
+                claim("prod"),
+                namespace("prod"),
+                kafkaTopic(Map.of()),
+                configMap("prod"),
+                kafkaTopic(Map.of("strimzi.io/managed", "false"))))
+        .map(Acceptance::holdsData)
+        .containsExactly(true, true, true, false, false);
+  }
+
+  @Test
+  void permitsQuotasOfClientsOnlyIfScopeHasSome() {
+    Delta quota = Delta.of(new Subject.Quotas("{client-id=batch}"), "request_percentage", null, 1);
+    String word = new QuotaEntity(Map.of(QuotaEntity.CLIENT_ID, "batch")).word();
+    assertThat(write(quota)).isEqualTo(ADMITTED);
+
+    admission.limitTo(
+        new UpdateScope(
+            Optional.empty(),
+            Optional.of(new UpdateScope.Users(Set.of(), Set.of(word))),
+            Optional.empty()));
+
+    assertThat(write(quota)).isEqualTo(ADMITTED);
+    assertThat(write(Delta.of(new Subject.Quotas("User:ann"), "request_percentage", null, 1)))
+        .isEqualTo(NOT_LISTED);
   }
 
   @Test

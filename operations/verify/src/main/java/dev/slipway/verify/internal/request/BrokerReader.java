@@ -14,12 +14,12 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Reads the settings of brokers, with the layers from which they come. */
-public record BrokerSettings(KafkaRequests kafka) {
+public record BrokerReader(KafkaRequests kafka) {
 
   /** Returns those of some settings that have a value, by the id of the broker. */
-  public Map<Integer, Map<String, SettingInForce>> read(
+  public Map<Integer, Map<String, SettingInForce>> settings(
       Collection<String> keys, Collection<Integer> brokers) {
-    List<ConfigResource> resources = brokers.stream().map(BrokerSettings::resource).toList();
+    List<ConfigResource> resources = brokers.stream().map(BrokerReader::resource).toList();
     Map<Integer, Map<String, SettingInForce>> found = new TreeMap<>();
     kafka
         .await(
@@ -34,7 +34,7 @@ public record BrokerSettings(KafkaRequests kafka) {
                     keys.stream()
                         .flatMap(key -> Stream.ofNullable(config.get(key)))
                         .filter(entry -> entry.value() != null || inFile(entry).isPresent())
-                        .collect(Collectors.toMap(ConfigEntry::name, BrokerSettings::inForce))));
+                        .collect(Collectors.toMap(ConfigEntry::name, BrokerReader::inForce))));
     return found;
   }
 

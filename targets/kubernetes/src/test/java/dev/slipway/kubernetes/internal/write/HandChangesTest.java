@@ -1,0 +1,271 @@
+package dev.slipway.kubernetes.internal.write;
+
+import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.plan;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.refusal;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.model.AclSpec;
+import dev.slipway.core.plan.AclPlan;
+import dev.slipway.core.problem.Problem;
+import dev.slipway.kubernetes.internal.write.HandChanges.Mode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Compares the stored specification, the given one and the cluster. Retentions are small numbers.
+ */
+class HandChangesTest {
+
+  private static final String RETENTION = "retention.ms";
+  private static final Subject AUDIT = new Subject.Topic("audit");
+  private static final AclPlan SPECIFIED =
+      new AclPlan("ann", "TOPIC", "secret", false, "READ", true, "*");
+  private static final AclPlan BY_HAND = new AclPlan("ann", "TOPIC", "*", false, "ALL", true, "*");
+
+  private final List<Problem> warnings = new ArrayList<>();
+
+  private static SpecifiedValues values(int ofBrokers, @Nullable Integer ofTopic) {
+    return SpecifiedValues.of(
+        plan(
+            with(
+                combined(1),
+                kafka ->
+                    kafka
+                        .setting("log.retention.ms", Integer.toString(ofBrokers))
+                        .topic(
+                            "audit",
+                            topic ->
+                                Optional.ofNullable(ofTopic)
+                                    .ifPresent(value -> topic.setting(RETENTION, "+" + value))))));
+  }
+
+  private static SpecifiedValues denying() {
+    return SpecifiedValues.of(
+        plan(
+            combined(1).toBuilder()
+                .security(
+                    all ->
+                        all.user(
+                            "ann",
+                            ann ->
+                                ann.consume("audit")
+                                    .acl(acl -> acl.topic("secret").deny(AclSpec.Operation.READ))))
+                .build()));
+  }
+
+  private static RequestedValues request(
+      @Nullable SpecifiedValues stored, SpecifiedValues given, String... unfinished) {
+    return new RequestedValues(
+        () -> Optional.ofNullable(stored), given, Set.of(unfinished), change -> false, Set.of());
+  }
+
+  private HandChanges decisions(RequestedValues request, Mode mode) {
+    return new HandChanges(request, mode, warnings::add);
+  }
+
+  private static Delta ofTopic(int before, @Nullable Integer after) {
+    return Delta.of(AUDIT, RETENTION, before, after);
+  }
+
+  private static Delta ofBrokers(int before, int after) {
+    return Delta.of(new Subject.Settings(), "log.retention.ms", before, after);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 1, 30, true",
+    "7, 1, 30, false",
+    "1, 7, 30, false",
+    ", 1, 30, false",
+    "7, 7, 1, false",
+    "7, 7, 7, false"
+  })
+  void keepsOnlyWhatCallerHasNotChanged(
+      @Nullable Integer stored, int given, int present, boolean isKept) {
+    HandChanges changes = decisions(request(values(9, stored), values(9, given)), Mode.KEEP);
+
+    assertThat(changes.keeps(ofTopic(present, given), false)).isEqualTo(isKept);
+    assertThat(warnings).hasSize(isKept ? 1 : 0);
+    assertThat(changes.keeps(ofBrokers(30, 9), false)).isTrue();
+  }
+
+  @Test
+  void keepsEverythingIfStoredValuesAreUnknown() {
+    HandChanges changes = decisions(request(null, values(1, 1)), Mode.KEEP);
+
+    assertThat(
+            List.of(
+                changes.keeps(ofTopic(30, 1), false),
+                changes.keeps(ofBrokers(30, 1), true),
+                changes.keeps(SPECIFIED)))
+        .containsOnly(true);
+    assertThat(changes.words()).isEmpty();
+    assertThat(warnings)
+        .extracting(Problem::place)
+        .containsExactly(
+            "kafka.topics[audit].settings[retention.ms]",
+            "kafka.settings[log.retention.ms]",
+            "security.users[ann].acls");
+    assertThat(warnings.get(0).toString())
+        .contains("The topic has retention.ms=30", "This call leaves", "deployApproved");
+    assertThat(warnings.get(1).toString())
+        .contains("The brokers have log.retention.ms=30", "kafka-configs.sh");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KEEP, true, true, 2",
+    "LIST, true, false, 2",
+    "UNDO, true, false, 0",
+    "UNDO, false, true, 2"
+  })
+  void undoesOnlyWhatApprovalHasCompared(Mode mode, boolean isComplete, boolean isKept, int count) {
+    HandChanges changes = decisions(request(values(9, 1), values(9, 1)), mode);
+    changes.setListed(List.of(), isComplete);
+
+    assertThat(List.of(changes.keeps(ofTopic(30, 1), false), changes.keeps(BY_HAND)))
+        .containsOnly(isKept);
+    assertThat(warnings)
+        .hasSize(count)
+        .allMatch(one -> one.expectation().contains("Only deployApproved") != isKept);
+    assertThat(List.of(changes.permitsLoss(ofTopic(30, 1)), changes.permitsRemoval(BY_HAND)))
+        .containsOnly(count == 0);
+  }
+
+  @Test
+  void continuesInterruptedChangeOnlyFromItsValues() {
+    Set<String> words = decisions(request(values(9, 7), values(5, 1)), Mode.KEEP).words();
+    assertThat(words).containsOnly("audit/retention.ms=7>1", "/retention.ms=9>5");
+
+    RequestedValues next = request(values(5, 1), values(5, 1), words.toArray(String[]::new));
+
+    assertThat(List.of(ofTopic(7, 1), ofTopic(30, 1), ofBrokers(9, 5), ofBrokers(30, 5)))
+        .map(next::has)
+        .containsExactly(true, false, true, false);
+    assertThat(next.has(Delta.of(AUDIT, "min.insync.replicas", 2, 1))).isFalse();
+    assertThat(next.words(List.of(), List.of())).isEqualTo(words);
+    assertThat(next.words(List.of(), List.of(ofTopic(7, 1)))).containsOnly("/retention.ms=9>5");
+  }
+
+  @Test
+  void recordsEachValueThatIsStillToBeReplaced() {
+    String[] earlier = {
+      "audit/retention.ms=30>7",
+      "/retention.ms=30>8",
+      "audit/later.ms=2>1",
+      "later",
+      "audit/retention.ms"
+    };
+    HandChanges changes = decisions(request(values(9, 7), values(9, 1), earlier), Mode.KEEP);
+    changes.setListed(List.of(ofTopic(90, 1), Delta.of(AUDIT, "segment.ms", 2, 1)), true);
+
+    assertThat(changes.words())
+        .containsOnly(
+            "audit/retention.ms=90>1", "audit/retention.ms=30>1", "audit/retention.ms=7>1");
+    changes.noteMade(ofTopic(90, 1));
+    assertThat(changes.words()).isEmpty();
+    assertThat(request(values(9, 1), values(9, 7)).words(List.of(), List.of())).isEmpty();
+    assertThat(request(values(9, 30), values(9, null)).words(List.of(), List.of()))
+        .containsOnly("audit/retention.ms=30>9");
+    assertThat(request(values(9, 7).onlyDefaults(), values(9, 7)).words(List.of(), List.of()))
+        .containsOnly("audit/retention.ms=9>7");
+  }
+
+  @Test
+  void deletesFormerDefaultThatHasProtectedTopic() {
+    RequestedValues lowers = request(values(9, null), values(1, null));
+    RequestedValues continues = request(values(1, null), values(1, null), "/retention.ms=9>1");
+
+    assertThat(List.of(lowers, continues))
+        .allSatisfy(
+            one ->
+                assertThat(List.of(ofTopic(9, null), ofTopic(30, null), ofTopic(9, 1)))
+                    .map(one::has)
+                    .containsExactly(true, false, false));
+    assertThat(request(values(9, null), values(9, null)).has(ofTopic(9, null))).isFalse();
+    assertThat(decisions(lowers, Mode.KEEP).keeps(ofTopic(9, 1), true)).isFalse();
+  }
+
+  @Test
+  void removesOnlyDenialsOfSpecificationsAndOfNamedUsers() {
+    SpecifiedValues none = values(9, null);
+    RequestedValues removes = request(SpecifiedValues.of(denying().words()), none);
+    Set<String> words = removes.words(List.of(), List.of());
+
+    assertThat(List.of(removes, request(none, none, words.toArray(String[]::new))))
+        .allSatisfy(
+            one -> {
+              assertThat(List.of(SPECIFIED, BY_HAND))
+                  .map(decisions(one, Mode.KEEP)::keeps)
+                  .containsExactly(false, true);
+              assertThat(one.removedDenials()).containsOnly(SpecifiedValues.digest(SPECIFIED));
+            });
+    assertThat(request(denying(), denying(), "audit/retention.ms=7>1").removedDenials()).isEmpty();
+    assertThat(
+            decisions(removes, Mode.KEEP)
+                .keeps(new AclPlan("ann", "TOPIC", "audit", false, "READ")))
+        .isFalse();
+    assertThat(new RequestedValues(Optional::empty, none, Set.of(), change -> true, Set.of("ann")))
+        .matches(lifts -> lifts.removes(BY_HAND) && lifts.has(ofTopic(30, 1)));
+  }
+
+  @Test
+  void readsItsWords() {
+    SpecifiedValues read =
+        SpecifiedValues.of(
+            List.of(
+                "audit/cleanup.policy=compact%2Cdelete",
+                "/retention.ms=9", "retention.ms=3", "later"));
+
+    assertThat(read.words())
+        .containsOnly("audit/cleanup.policy=compact%2Cdelete", "/retention.ms=9");
+    assertThat(read.names()).containsOnly("audit/cleanup.policy", "/retention.ms");
+    assertThat(read.ofBrokers())
+        .containsEntry("log.retention.ms", "9")
+        .containsEntry("log.cleanup.policy", "delete");
+  }
+
+  @Test
+  void admitsRequestByItsEffectAndItsCaller() {
+    WriteAdmission admission = new WriteAdmission("shop", "prod");
+    admission.hold(() -> {});
+    BiPredicate<List<Delta>, List<Delta>> admits =
+        (deltas, effective) ->
+            refusal(
+                    () ->
+                        admission.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, deltas, effective)))
+                .isEmpty();
+    List<Delta> deletion = List.of(ofTopic(1, null));
+
+    assertThat(admits.test(deletion, List.of(ofTopic(1, 9)))).isTrue();
+    assertThat(admits.test(deletion, List.of(ofTopic(30, 9)))).isFalse();
+    assertThat(admits.test(List.of(), List.of(ofTopic(30, 9)))).isFalse();
+    assertThat(admits.test(List.of(ofTopic(1, 7)), List.of(ofTopic(30, 7)))).isFalse();
+
+    admission.accept(effect -> true);
+    assertThat(admits.test(deletion, List.of(ofTopic(30, 9)))).isTrue();
+    assertThat(admits.test(Delta.ofAcls(Set.of(BY_HAND), Set.of()), List.of())).isFalse();
+    assertThat(admits.test(Delta.ofAcls(Set.of(), Set.of(BY_HAND)), List.of())).isTrue();
+
+    admission.setHandChanges(decisions(request(values(9, 7), values(9, 1)), Mode.KEEP));
+    assertThat(admits.test(List.of(ofBrokers(30, 9)), List.of(ofBrokers(30, 9)))).isFalse();
+    assertThat(admits.test(List.of(Delta.of(AUDIT, "min.insync.replicas", 2, 1)), List.of()))
+        .isTrue();
+    assertThat(admits.test(List.of(ofTopic(1, 1)), List.of(ofTopic(1, 1)))).isTrue();
+    assertThat(admission.handChanges().words()).isNotEmpty();
+    assertThat(admits.test(List.of(ofTopic(7, 1)), List.of(ofTopic(7, 1)))).isTrue();
+    assertThat(admission.handChanges().words()).isEmpty();
+  }
+}
