@@ -585,6 +585,9 @@ public final class KubernetesDeployment implements Deployment {
    * restored the cluster's objects from YAML, deploy once before you delete the cluster. Two
    * clusters with the same name can't share the namespace of ZooKeeper.
    *
+   * <p>The dynamic settings of all brokers are deleted, except those without which a broker would
+   * delete records. The call is refused while the claim of a pod is being deleted.
+   *
    * <p>Brokers need a quorum for a controlled shutdown. If the quorum is down, they get a grace
    * period of one second. If the brokers are the controllers too, they get 15 seconds, and a broker
    * that needs longer recovers its logs at its next start.

@@ -200,6 +200,9 @@ public final class KubernetesTarget
    * rolled back. If unspecified, a deployment finalizes the upgrade itself, once every node runs
    * the newer version.
    *
+   * <p>The hold is stored. An {@link #update} keeps it, unless its function sets a newer minor
+   * version or advances the migration.
+   *
    * <p>With KRaft, the finalization enables the new version's features, except {@code
    * kraft.version} (KAFKA-18979). With ZooKeeper, it restarts the brokers with the new protocol.
    *
@@ -321,6 +324,10 @@ public final class KubernetesTarget
    * <p>The specification replaces the stored one. If several callers change parts of it, use {@link
    * #update}.
    *
+   * <p>Changes by hand are undone, unless that would delete records or remove a DENY ACL. Such a
+   * value stays with the warning PLAN-160, until the specification changes that setting or {@link
+   * #deployApproved} undoes it. No pod is ended while its claim is being deleted.
+   *
    * <p>Before anything is changed, Kafka validates changed topics unless the settings or the image
    * of the brokers change too. The permissions of the account are checked, new and changed objects
    * are sent as a dry run, and changes of immutable fields of a StatefulSet are refused. For a
@@ -401,7 +408,8 @@ public final class KubernetesTarget
 
   /**
    * Deploys like {@link #deploy}, but only if its changes are exactly those that {@link #diff} has
-   * returned. After an interruption, the remaining changes need an approval of their own.
+   * returned. It also undoes the listed changes by hand that {@code deploy} leaves. After an
+   * interruption, the remaining changes need an approval of their own.
    *
    * <p>The approval is checked while the Lease is held. The call also fails, and changes nothing,
    * if it can't read Kafka although the diff could.
@@ -442,9 +450,12 @@ public final class KubernetesTarget
    * may be down. The exception is a change of users after which the listeners begin or cease to
    * accept the tokens of ServiceAccounts: it restarts the brokers.
    *
-   * <p>A change of other options also completes an unfinished deployment. It has all users if it
-   * changes the ACLs or quotas that users share. It has all topics and users after an unfinished
-   * {@link #deploy}, and if the only node of the quorum has no volume.
+   * <p>An accepted risk covers only what the function changes. So a held upgrade, and a retention
+   * that was raised by hand, stay. A DENY ACL that was added by hand is removed only if the
+   * function changes its user and the caller accepts {@code WEAKENS_SECURITY}.
+   *
+   * <p>A change of other options also completes an unfinished deployment. It has all topics and
+   * users after an unfinished {@link #deploy}, and if the only node of the quorum has no volume.
    *
    * <p>After a retryable failure the result may be stored already, so the function should be
    * idempotent. A function that changes nothing continues unfinished updates, unless it edits only
@@ -570,6 +581,9 @@ public final class KubernetesTarget
    * <p>Objects that the API server would refuse have the action {@code REFUSE}, as far as the
    * account may patch them. The topics, settings and users of the running Kafka are compared
    * through the brokers that are ready. {@link Summary#notCompared()} has what couldn't be read.
+   *
+   * <p>A change by hand that only {@link #deployApproved} undoes is listed with its risk, and with
+   * a warning.
    *
    * <p>The steps include topics outside the specification that get further replicas. The plan's
    * warnings are shown even if nothing changes. They affect neither {@link Changes#isEmpty()} nor

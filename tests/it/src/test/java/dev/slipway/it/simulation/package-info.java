@@ -11,5 +11,8 @@
  * {@code Invariants}, and a sequence of failures to {@code IncidentsSimulationTest}. If Slipway
  * sends a new request to Kafka, add it to {@code KafkaWrites}, {@code ModelAdmin} and {@code
  * ModelContractTest}.
+ *
+ * <p>A {@code Walk} takes random steps, and judges only their outcomes. Add a public call to {@code
+ * CallStep}, and a change by hand to {@code KafkaToolStep} or {@code KubectlStep}.
  */
 package dev.slipway.it.simulation;
