@@ -42,8 +42,7 @@ public abstract class ClusterSpec {
    * unspecified, {@value #DEFAULT_NAME}.
    */
   @Value.Default
-  @Format(TextFormat.CLUSTER_NAME)
-  public String name() {
+  @Format(TextFormat.CLUSTER_NAME) public String name() {
     return DEFAULT_NAME;
   }
 
@@ -93,12 +92,10 @@ public abstract class ClusterSpec {
   public abstract List<ServiceAccount> clients();
 
   /** The labels that are added to every Kubernetes object. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE)
-  public abstract Map<String, String> labels();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.LABEL_VALUE) public abstract Map<String, String> labels();
 
   /** The annotations that are added to every Kubernetes object. If unspecified, none. */
-  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT)
-  public abstract Map<String, String> annotations();
+  @Format(keys = TextFormat.LABEL_KEY, value = TextFormat.FREE_TEXT) public abstract Map<String, String> annotations();
 
   /** The differences to the cluster or the files from which this specification was read. */
   public abstract Optional<OriginSpec> origin();

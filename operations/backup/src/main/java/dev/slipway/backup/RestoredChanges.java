@@ -100,7 +100,7 @@ final class RestoredChanges {
     }
     String minimum = topic.settings().get(TopicSettingRules.MINIMUM);
     // A cluster with fewer brokers gets a lower minimum.
-    return minimum != null && delta.path().equals(TopicSettingRules.MINIMUM)
+    return (minimum != null && delta.path().equals(TopicSettingRules.MINIMUM))
         ? isAtMost(delta, Integer.parseInt(minimum))
         : has(topic.settings(), delta);
   }

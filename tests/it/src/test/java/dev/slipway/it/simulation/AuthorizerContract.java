@@ -57,7 +57,7 @@ final class AuthorizerContract {
   static void check(Deployment real) throws Exception {
     Map<String, String> settings =
         real.plan().broker(0).config().whenKnown().orElseThrow().values();
-    Dice dice = new Dice(1);
+    Dice dice = new Dice(1, 1);
     Set<Set<AclOperation>> outcomes = new HashSet<>();
     try (Admin admin = Admin.create(real.clientSettings());
         Admin user = Admin.create(real.clientSettingsAs(USER))) {

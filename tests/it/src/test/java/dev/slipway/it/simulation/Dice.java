@@ -1,6 +1,7 @@
 package dev.slipway.it.simulation;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -9,10 +10,25 @@ final class Dice {
 
   static final long DAY = Duration.ofDays(1).toMillis();
 
+  /** The factors by which a walk prefers some choices, so that rare steps meet each other too. */
+  private static final int[] FACTORS = {1, 1, 1, 4, 20};
+
+  private final long walk;
   private final SplittableRandom random;
 
-  Dice(long seed) {
-    random = new SplittableRandom(seed);
+  /**
+   * Creates the choices of a step.
+   *
+   * @param walk the seed of its walk, which decides what all steps of that walk prefer
+   */
+  Dice(long walk, long seed) {
+    this.walk = walk;
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** Returns independent choices for the same walk. */
+  Dice split() {
+    return new Dice(walk, seed());
   }
 
   @SafeVarargs
@@ -28,8 +44,11 @@ final class Dice {
     return below(100) < percent;
   }
 
-  /** Returns the index of one of the weights. */
-  int weighted(int... weights) {
+  /** Returns the index of one of the weights, each of which the walk multiplies by a factor. */
+  int weighted(int... usual) {
+    SplittableRandom factors = new SplittableRandom(31 * walk + Arrays.hashCode(usual));
+    int[] weights =
+        IntStream.of(usual).map(one -> one * FACTORS[factors.nextInt(FACTORS.length)]).toArray();
     int rest = below(IntStream.of(weights).sum());
     int index = 0;
     while (rest >= weights[index]) {

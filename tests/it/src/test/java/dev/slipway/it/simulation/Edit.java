@@ -140,7 +140,7 @@ record Edit(String text, UnaryOperator<ClusterSpec> function) {
   }
 
   private static Edit secured(String text, Consumer<SecuritySpec.Builder> change) {
-    return ifSecured(text, spec -> spec.toBuilder().security(change::accept).build());
+    return ifSecured(text, spec -> spec.toBuilder().security(change).build());
   }
 
   private static Edit ifSecured(String text, UnaryOperator<ClusterSpec> change) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
@@ -151,6 +152,39 @@ class HandChangesSimulationTest {
         .noneMatch(
             claim ->
                 claim.getMetadata().getAnnotations().containsKey("slipway.dev/specified-values"));
+  }
+
+  @Test
+  void removesKeptDefaultThatNextSpecificationLacks() {
+    target.deploy(spec).close();
+    target.deploy(Pair.setting(spec, OF_BROKERS, MONTH)).close();
+    delete();
+
+    target
+        .deploy(
+            Pair.setting(
+                MigrationCopies.withoutSetting(spec, OF_BROKERS), "log.retention.hours", "24"))
+        .close();
+
+    assertThat(kafka.topicDefaults()).containsEntry(RETENTION, DAY);
+  }
+
+  @Test
+  void repairsObjectsBeforeItNeedsKafka() {
+    target.deploy(spec).close();
+    simulation
+        .client
+        .services()
+        .inNamespace(simulation.namespace)
+        .withName("shop-bootstrap")
+        .delete();
+    List<String> earlier = new CopyOnWriteArrayList<>();
+    caller.reads.clear();
+    caller.before("services/shop-bootstrap", () -> earlier.addAll(caller.reads));
+
+    target.deploy(spec).close();
+
+    assertThat(earlier).isNotEmpty().allMatch(read -> read.startsWith("http"));
   }
 
   @Test

@@ -45,7 +45,7 @@ final class RecordJudge {
   /** The records that somebody has given up for good. */
   private final Set<StoredRecord> givenUp = identitySet();
 
-  private Map<StoredRecord, String> present = new IdentityHashMap<>();
+  private IdentityHashMap<StoredRecord, String> present = new IdentityHashMap<>();
 
   /** The records that have expired during the running restore; empty if none runs. */
   private Optional<List<KafkaModel.Expiry>> duringRestore = Optional.empty();
@@ -236,7 +236,7 @@ final class RecordJudge {
               .formatted(expiry.topic(), expiry.cause()));
     }
     kafka.expiries.clear();
-    Map<StoredRecord, String> now = new IdentityHashMap<>();
+    IdentityHashMap<StoredRecord, String> now = new IdentityHashMap<>();
     kafka.topics.forEach(
         (name, topic) ->
             topic.partitions.stream()

@@ -77,7 +77,7 @@ final class Walk {
             .flatMap(Stream::of)
             .toList();
     int[] weights = kinds.stream().mapToInt(Kind::weight).toArray();
-    Dice dice = new Dice(seed);
+    Dice dice = new Dice(seed, seed);
     return Stream.generate(() -> new Step(kinds.get(dice.weighted(weights)), dice.seed()))
         .limit(count)
         .toList();
@@ -86,13 +86,13 @@ final class Walk {
   /** Runs steps in the cluster of a seed, until one violates an invariant. */
   static Result run(KubernetesClient client, long seed, List<Step> steps) {
     try (Simulation simulation = Simulation.start(client)) {
-      Walk walk = begin(simulation, new Dice(~seed));
+      Walk walk = begin(simulation, new Dice(seed, ~seed));
       List<String> violations = simulation.takeViolations();
       int count = 0;
       while (violations.isEmpty() && count < steps.size()) {
         Step step = steps.get(count++);
         walk.produce();
-        step.kind().run(walk, new Dice(step.seed()));
+        step.kind().run(walk, new Dice(seed, step.seed()));
         violations = simulation.takeViolations();
       }
       return new Result(List.copyOf(steps.subList(0, count)), walk.log, violations);

@@ -246,7 +246,7 @@ final class WalkCalls {
       KafkaToolStep tool =
           dice.of(
               KafkaToolStep.CONFIGURE_TOPIC, KafkaToolStep.CONFIGURE_BROKERS, KafkaToolStep.DENY);
-      Dice own = new Dice(dice.seed());
+      Dice own = dice.split();
       caller.before(
           dice.of("configmaps/shop-slipway", "configmaps/shop-broker", "pods/shop-broker-1"),
           () ->

@@ -23,6 +23,7 @@ import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -131,7 +132,7 @@ public final class DynamicBrokerConfigs {
   }
 
   /** Sets values for all brokers, in one request after the steps for numbers of threads. */
-  public void set(Map<String, String> values, Duration timeout) {
+  void set(Map<String, String> values, Duration timeout) {
     Map<String, Optional<String>> changes = new TreeMap<>();
     values.forEach(
         (name, value) -> {
@@ -150,6 +151,7 @@ public final class DynamicBrokerConfigs {
    * ignores all dynamic values if a number of threads among them is too far from its file.
    */
   public void prepareRestarts(PlannedSettings planned, DeploymentAnnotations notes) {
+    keepDefaults(planned.all(), notes.admission());
     Map<String, String> threads = new TreeMap<>(planned.live());
     threads.keySet().retainAll(LiveSettings.THREADS);
     Set<String> hiding = new TreeSet<>(others(planned.byRestart()).keySet());
@@ -174,6 +176,17 @@ public final class DynamicBrokerConfigs {
           "settings",
           "a setting can't be changed while brokers run, so it needs a restart. Kafka reports: "
               + refusal.getMessage());
+    }
+  }
+
+  /**
+   * Sets the retentions and cleanup policies that brokers have only from their former files, unless
+   * the caller has asked for the records that these files delete.
+   */
+  public void keepDefaults(Map<String, String> files, WriteAdmission admission) {
+    Map<String, String> values = new KeptSettings(admin, admission).forRestart(files);
+    if (!values.isEmpty()) {
+      set(values, tracker.left());
     }
   }
 

@@ -9,6 +9,7 @@ import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.BrokersUnavailableException;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.kubernetes.internal.write.HandChanges;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,6 +5,9 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.internal.write.SpecifiedValues;
@@ -15,6 +18,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +67,24 @@ public final class KeptVolumes {
     }
   }
 
-  /** Removes the values, since a specification is stored again. */
-  public static void forget(KubernetesWriter writer, ExistingObjects observed) {
+  /**
+   * Removes the values, since a specification is stored again. The deletion may have kept dynamic
+   * settings. So the defaults that either specification has, and the new files lack, are recorded
+   * for their removal.
+   */
+  public static void forget(
+      KubernetesWriter writer,
+      ExistingObjects observed,
+      RenderedPlan next,
+      DeploymentAnnotations annotations) {
+    read(observed)
+        .ifPresent(
+            deleted -> {
+              Set<String> leftOut = new TreeSet<>(deleted.ofBrokers().keySet());
+              leftOut.addAll(SpecifiedValues.of(next.plan()).ofBrokers().keySet());
+              leftOut.removeAll(new PlannedSettings(next).all().keySet());
+              annotations.add(AnnotationKey.REMOVED_SETTINGS, leftOut);
+            });
     annotated(observed).forEach(claim -> write(writer, claim, null));
   }
 

@@ -106,7 +106,7 @@ final class ApplyConfiguration implements DeploymentStep {
       notes.write(AnnotationKey.REQUESTED, requested);
       new UnfinishedMarker(writer, plan).set();
     }
-    KeptVolumes.forget(writer, difference.observed());
+    KeptVolumes.forget(writer, difference.observed(), difference.rendered(), notes);
     NodeRacks.of(context.target(), plan).ifPresent(NodeRacks::update);
     BrokersWithData.keep(writer, difference);
     for (WorkloadPlan nodes : DataValidation.of(plan)) {

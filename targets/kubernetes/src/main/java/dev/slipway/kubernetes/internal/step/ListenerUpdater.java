@@ -257,8 +257,8 @@ public final class ListenerUpdater {
       sendRequests(
           access,
           admin ->
-              ProtectTopics.keepDefaults(
-                  plan, plan.brokers().get(0).config().values(), admin, target, tracker));
+              new DynamicBrokerConfigs(plan, admin, tracker)
+                  .keepDefaults(plan.brokers().get(0).config().values(), target.admission()));
     } catch (IllegalStateException e) {
       tracker.warn(
           "delete",

@@ -35,6 +35,7 @@ import java.util.function.Consumer;
  *   <li>Every controller becomes a member of the quorum, so that the others have the metadata, too.
  *   <li>Topics get enough replicas to accept records while one broker is down.
  *   <li>Partitions that only one broker has are copied to another one if brokers have no volumes.
+ *   <li>A retention that brokers have only from their former files becomes a dynamic setting.
  *   <li>New addresses of the brokers must work before the next one gives up its old address.
  *   <li>If a broker's external address works, the addresses of the other brokers must work before
  *       its restart, and its own address afterwards.
@@ -77,9 +78,11 @@ public record PreRestartActions(
     if (workload.roles().contains(NodeRole.CONTROLLER) && areControllersMissing()) {
       controllers.updateMembers(access, requests, tracker);
     }
+    boolean withoutVolumes = workload.asked().storage() instanceof StorageSpec.Ephemeral;
     if (workload.role() == NodeRole.BROKER && workload.replicas() > 1) {
-      boolean withoutVolumes = workload.asked().storage() instanceof StorageSpec.Ephemeral;
-      requests.run(() -> copy(withoutVolumes));
+      prepare(admin -> copy(admin, withoutVolumes));
+    } else if (workload.role() == NodeRole.BROKER && !withoutVolumes) {
+      prepare(this::keepDefaults);
     }
   }
 
@@ -130,24 +133,42 @@ public record PreRestartActions(
     return !status.strangers().isEmpty() || !status.behind().isEmpty();
   }
 
-  private void copy(boolean singleReplicas) {
+  private void copy(ClusterAdmin admin, boolean singleReplicas) {
+    // The wait is limited, since a broker may need this restart to be registered again.
+    Deadline.exact(REGISTRATION)
+        .until(
+            Duration.ofMillis(200),
+            () -> admin.whyNotComplete(access.plan().brokers().size()).isEmpty());
+    tracker.whenBrokersRespond(
+        "restart",
+        () -> {
+          new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
+          new DynamicBrokerConfigs(access.plan(), admin, tracker)
+              .prepareRestarts(settings, throttle.annotations());
+          return true;
+        });
+    if (singleReplicas) {
+      new TemporaryReplicas(admin.replicas(), throttle, tracker).add(access.plan().brokerIds());
+    }
+  }
+
+  private void keepDefaults(ClusterAdmin admin) {
+    tracker.whenBrokersRespond(
+        "restart",
+        () -> {
+          new DynamicBrokerConfigs(access.plan(), admin, tracker)
+              .keepDefaults(settings.all(), throttle.annotations().admission());
+          return true;
+        });
+  }
+
+  private void prepare(Consumer<ClusterAdmin> work) {
+    requests.run(() -> withAdmin(work));
+  }
+
+  private void withAdmin(Consumer<ClusterAdmin> work) {
     try (ClusterAdmin admin = access.admin()) {
-      // The wait is limited, since a broker may need this restart to be registered again.
-      Deadline.exact(REGISTRATION)
-          .until(
-              Duration.ofMillis(200),
-              () -> admin.whyNotComplete(access.plan().brokers().size()).isEmpty());
-      tracker.whenBrokersRespond(
-          "restart",
-          () -> {
-            new AddedReplicas(access.plan(), admin, throttle, tracker).addAndSetMinimum();
-            new DynamicBrokerConfigs(access.plan(), admin, tracker)
-                .prepareRestarts(settings, throttle.annotations());
-            return true;
-          });
-      if (singleReplicas) {
-        new TemporaryReplicas(admin.replicas(), throttle, tracker).add(access.plan().brokerIds());
-      }
+      work.accept(admin);
     } catch (IllegalStateException | IllegalArgumentException e) {
       throw new NotReadyException(
           FailureCode.TIMED_OUT,

@@ -95,11 +95,19 @@ public final class HandChanges {
             + "]",
         present,
         "%s %s=%s, and the specification's %s would delete records."
-            .formatted(
-                isOfTopic ? "The topic has" : "The brokers have",
-                effective.path(),
-                PrintableText.of(present),
-                PrintableText.of(effective.after().orElseThrow())),
+                .formatted(
+                    isOfTopic ? "The topic has" : "The brokers have",
+                    effective.path(),
+                    PrintableText.of(present),
+                    PrintableText.of(effective.after().orElseThrow()))
+            + (Retentions.deletesRecords(
+                    Delta.of(
+                        effective.subject(),
+                        effective.path(),
+                        effective.after().orElseThrow(),
+                        present))
+                ? " The present value deletes other records."
+                : ""),
         isDeletion
             ? "add the present value to the specification. If these records may be deleted, delete the setting with kafka-configs.sh instead"
             : "add the present value to the specification. If these records may be deleted, review diff(...) and call deployApproved(...) instead");
@@ -116,7 +124,7 @@ public final class HandChanges {
             "User:"
                 + PrintableText.escaped(acl.user())
                 + " has DENY ACLs that no specification has.",
-            "to end the lock-out, delete these ACLs with kafka-acls.sh");
+            "leave them as long as the user has a valid certificate or an open connection. Only to end the lock-out, delete them with kafka-acls.sh");
   }
 
   private boolean warn(String place, String value, String finding, String fix) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Decides whether the caller has asked for a change that deletes records or removes a denial. It
  * compares three values: the stored specification, the given one, and the cluster.
  *
- * <p>A call stores its specification before Kafka has it. So it also stores {@link #words()}, by
+ * <p>A call stores its specification before Kafka has it. So it also stores {@link #words}, by
  * which the next call tells a value that is still to be replaced from one that was set by hand.
  */
 public final class RequestedValues {

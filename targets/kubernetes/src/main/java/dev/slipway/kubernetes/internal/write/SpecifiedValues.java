@@ -80,9 +80,13 @@ public final class SpecifiedValues {
     return new SpecifiedValues(defaults, Set.of());
   }
 
-  /** Returns the defaults as settings of brokers. */
+  /** Returns the defaults that differ from those of Kafka, as settings of brokers. */
   public Map<String, String> ofBrokers() {
     return Retentions.OF_TOPICS.stream()
+        .filter(
+            name ->
+                !effective(new SettingKey("", name))
+                    .equals(NONE.effective(new SettingKey("", name))))
         .collect(
             Collectors.toMap(Retentions::ofBrokers, name -> effective(new SettingKey("", name))));
   }

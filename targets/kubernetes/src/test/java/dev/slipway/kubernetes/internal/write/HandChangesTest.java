@@ -15,6 +15,7 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.write.HandChanges.Mode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -232,9 +233,7 @@ class HandChangesTest {
     assertThat(read.words())
         .containsOnly("audit/cleanup.policy=compact%2Cdelete", "/retention.ms=9");
     assertThat(read.names()).containsOnly("audit/cleanup.policy", "/retention.ms");
-    assertThat(read.ofBrokers())
-        .containsEntry("log.retention.ms", "9")
-        .containsEntry("log.cleanup.policy", "delete");
+    assertThat(read.ofBrokers()).isEqualTo(Map.of("log.retention.ms", "9"));
   }
 
   @Test
