@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 public record Retentions(Collection<Map<String, SettingInForce>> brokers) {
 
   private static final String POLICY = "cleanup.policy";
+  private static final String HOURS = "log.retention.hours";
 
   /** The settings of topics. Their names and defaults are the same in all versions. */
   public static final List<String> OF_TOPICS =
@@ -144,9 +145,23 @@ public record Retentions(Collection<Map<String, SettingInForce>> brokers) {
     return deletion.before().equals(deletion.after());
   }
 
+  /**
+   * Checks whether each broker has a default of its own. Then none reports the value for all
+   * brokers, which applies again when an own value is deleted.
+   */
+  public boolean isHidden(String ofTopic) {
+    return brokers.stream()
+        .map(broker -> Optional.ofNullable(broker.get(ofBrokers(ofTopic))))
+        .allMatch(setting -> setting.filter(SettingInForce::changed).isPresent());
+  }
+
   private static Map<String, String> inForce(Map<String, SettingInForce> broker) {
     Map<String, String> values = new HashMap<>();
     broker.forEach((name, setting) -> values.put(name, setting.value()));
+    // While a broker has a dynamic value in milliseconds, it reports Kafka's default for the hours.
+    Optional.ofNullable(broker.get(HOURS))
+        .flatMap(SettingInForce::inFile)
+        .ifPresent(hours -> values.put(HOURS, hours));
     return values;
   }
 

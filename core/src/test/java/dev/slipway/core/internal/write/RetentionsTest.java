@@ -27,7 +27,7 @@ class RetentionsTest {
         OF_BROKERS,
         new SettingInForce(inForce, isOwn, Optional.ofNullable(inFile)),
         "log.retention.hours",
-        new SettingInForce("2", false, Optional.of("2")));
+        new SettingInForce("168", false, Optional.of("2")));
   }
 
   private static String text(Delta effective) {
@@ -104,5 +104,15 @@ class RetentionsTest {
 
     assertThat(text(brokers.ofDefault(RETENTION, Optional.ofNullable(value)))).isEqualTo(expected);
     assertThat(brokers.isFromFiles(RETENTION)).isEqualTo(isFromFiles);
+  }
+
+  @Test
+  void findsDefaultThatOwnValuesOfAllBrokersHide() {
+    Map<String, SettingInForce> own = broker("30", true, null);
+
+    assertThat(new Retentions(List.of(own, own)).isHidden(RETENTION)).isTrue();
+    assertThat(new Retentions(List.of(own, own)).isHidden("retention.bytes")).isFalse();
+    assertThat(new Retentions(List.of(own, broker("7", false, null))).isHidden(RETENTION))
+        .isFalse();
   }
 }

@@ -170,6 +170,70 @@ class HandChangesSimulationTest {
   }
 
   @Test
+  void keepsDefaultThatValuesOfSingleBrokersHide() {
+    target.deploy(spec).close();
+    byHand(
+        () -> {
+          kafka.dynamic("").put(OF_BROKERS, MONTH);
+          List.of("0", "1", "2").forEach(id -> kafka.dynamic(id).put(OF_BROKERS, "-1"));
+        });
+
+    delete();
+    target.deploy(spec).close();
+
+    assertThat(kafka.dynamic("")).containsEntry(OF_BROKERS, MONTH);
+  }
+
+  @Test
+  void comparesWithHoursOfFilesThatDynamicValueHides() {
+    ClusterSpec inHours =
+        Pair.setting(MigrationCopies.withoutSetting(spec, OF_BROKERS), "log.retention.hours", "24");
+    target.deploy(inHours).close();
+    byHand(() -> kafka.dynamic("").put(OF_BROKERS, "259200000"));
+
+    delete();
+    target.deploy(inHours).close();
+
+    assertThat(kafka.topicDefaults()).containsEntry(RETENTION, "259200000");
+    assertThat(progress).anyMatch(line -> line.contains("the specification's " + DAY));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void givesInheritingTopicOwnValueOnlyIfDefaultFalls(boolean falls) {
+    target.deploy(spec).close();
+    byHand(
+        () -> {
+          kafka.dynamic("").put(OF_BROKERS, MONTH);
+          orders().remove(RETENTION);
+        });
+
+    target
+        .deploy(
+            Pair.setting(spec, OF_BROKERS, falls ? HOUR : DAY)
+                .editTopic("added", topic -> topic.partitions(1)))
+        .close();
+
+    assertThat(orders().get(RETENTION)).isEqualTo(falls ? MONTH : null);
+  }
+
+  @Test
+  void reportsHoldAfterWarningThatAdvisesDeployment() {
+    target.deploy(spec).close();
+    byHand(() -> orders().put(RETENTION, MONTH));
+
+    target
+        .holdBeforeFinalizing()
+        .deploy(cluster(spec).kafka(brokers -> brokers.version("4.3.1")).build())
+        .close();
+    Changes changes =
+        update(all -> all.editTopic("orders", topic -> topic.setting("segment.ms", DAY)));
+
+    assertThat(progress).filteredOn(line -> line.contains("if you deploy, use hold")).hasSize(2);
+    assertThat(changes.warnings()).extracting(Problem::place).containsOnlyOnce("kafka.version");
+  }
+
+  @Test
   void repairsObjectsBeforeItNeedsKafka() {
     target.deploy(spec).close();
     simulation

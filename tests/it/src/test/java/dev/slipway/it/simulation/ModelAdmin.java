@@ -503,13 +503,19 @@ final class ModelAdmin {
                     synonyms
                         .computeIfAbsent(name, first -> new ArrayList<>())
                         .add(create(ConfigEntry.ConfigSynonym.class, name, value, source))));
+    // A dynamic retention removes the other units from the settings that a broker uses.
+    Set<String> removed =
+        synonyms.getOrDefault("log.retention.ms", List.of()).stream()
+                .anyMatch(one -> one.source().name().startsWith("DYNAMIC_"))
+            ? Set.of("log.retention.minutes", "log.retention.hours")
+            : Set.of();
     return new Config(
         synonyms.values().stream()
             .map(
                 all ->
                     new ConfigEntry(
                         all.get(0).name(),
-                        all.get(0).value(),
+                        all.get(removed.contains(all.get(0).name()) ? all.size() - 1 : 0).value(),
                         all.get(0).source(),
                         false,
                         false,

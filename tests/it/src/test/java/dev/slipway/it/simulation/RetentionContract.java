@@ -3,10 +3,14 @@ package dev.slipway.it.simulation;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.change.RetentionUnits;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.probe.ClusterAdmin.SettingInForce;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.testing.Until;
+import dev.slipway.verify.internal.request.BrokerReader;
+import dev.slipway.verify.internal.request.KafkaRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -137,6 +141,11 @@ final class RetentionContract {
         }
       }
     }
+    assertThat(
+            units(
+                ModelAdmin.of(
+                    model, (name, writes, request) -> request.apply(ModelAdmin.Outcome.RESPONSE))))
+        .isEqualTo(units(admin));
     assertThat(model.brokers()).hasSize(2);
     for (ServerProcess broker : model.brokers()) {
       Cleanup cleanup = Cleanup.of(model.settings(broker), settings);
@@ -154,6 +163,12 @@ final class RetentionContract {
           .as("%s on broker %d with %s", topic, broker.id(), cleanup)
           .isEqualTo(expected);
     }
+  }
+
+  /** Returns what the brokers report of their retention, in all units. */
+  private static Map<Integer, Map<String, SettingInForce>> units(Admin brokers) {
+    return new BrokerReader(KafkaRequests.of(brokers))
+        .settings(RetentionUnits.NAMES, List.of(0, 1));
   }
 
   private List<Long> offsets(TopicPartition partition) throws Exception {

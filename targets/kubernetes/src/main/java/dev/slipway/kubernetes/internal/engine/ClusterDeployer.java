@@ -22,6 +22,7 @@ import dev.slipway.kubernetes.internal.review.Review;
 import dev.slipway.kubernetes.internal.review.StepRisks;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
+import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.LastFailure;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -204,6 +205,7 @@ public final class ClusterDeployer {
         if (complete && stage.isLast() && !awaitOtherAddresses(access.plan())) {
           removeMarker(access.plan());
           UnresolvedNames.report(access.plan(), context.requests(), context.tracker());
+          HeldUpgrade.warn(context.target().skipped().after(List.of()), context.target());
           return access;
         }
         requireTime();

@@ -53,6 +53,6 @@ final class LockOuts {
                         && !specified.contains(of.acl()))
             .map(delta -> delta.subject().name() + ": " + delta.before().orElseThrow())
             .toList(),
-        "to end the lock-out, delete these ACLs, or pass Risk.Kind.WEAKENS_SECURITY to update(...)");
+        "to keep the lock-out, make this change with deploy(...). To end it, delete these ACLs, or pass Risk.Kind.WEAKENS_SECURITY to update(...)");
   }
 }

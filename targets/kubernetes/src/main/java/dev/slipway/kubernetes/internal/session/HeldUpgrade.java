@@ -35,20 +35,32 @@ public final class HeldUpgrade {
         .orElse("");
   }
 
-  /** Returns warnings, followed by one about the hold if they may advise a deployment. */
+  /**
+   * Reports a warning about the hold at the end of a call whose other warnings may advise a
+   * deployment.
+   */
+  public static void warn(List<Problem> others, TargetContext target) {
+    if (others.stream().anyMatch(warning -> warning.code() == ProblemCode.PART_SKIPPED)
+        && !read(target).isEmpty()) {
+      target
+          .skipped()
+          .addAll(
+              List.of(
+                  new Problem(
+                      ProblemCode.PART_SKIPPED,
+                      Severity.WARNING,
+                      "kafka.version",
+                      "",
+                      FINDING,
+                      "if you deploy, " + FIX)),
+              target.begin());
+    }
+  }
+
+  /** Returns warnings, followed by the one that {@link #warn} reports. */
   public static List<Problem> after(List<Problem> warnings, TargetContext target) {
-    Problem hold =
-        new Problem(
-            ProblemCode.PART_SKIPPED,
-            Severity.WARNING,
-            "kafka.version",
-            "",
-            FINDING,
-            "if you deploy, " + FIX);
-    return warnings.stream().anyMatch(warning -> warning.code() == ProblemCode.PART_SKIPPED)
-            && !read(target).isEmpty()
-        ? Stream.concat(warnings.stream(), Stream.of(hold)).toList()
-        : warnings;
+    warn(warnings, target);
+    return target.skipped().after(warnings).stream().distinct().toList();
   }
 
   /** Runs a call, and adds the {@link #line} to its failure. */

@@ -43,7 +43,8 @@ public final class KeptSettings {
     if (running == null) {
       Set<Integer> brokers = admin.replicas().racks().keySet();
       if (brokers.isEmpty()) {
-        throw new BrokersUnavailableException("no broker is registered", new TimeoutException());
+        String reason = "no broker is registered";
+        throw new BrokersUnavailableException(reason, new TimeoutException(reason));
       }
       running = new Retentions(admin.settings(Retentions.OF_BROKERS, brokers).values());
     }
@@ -104,6 +105,22 @@ public final class KeptSettings {
         && admission.handChanges().keeps(effective(topic, state, name, value), value.isEmpty());
   }
 
+  /**
+   * Checks whether a topic goes on inheriting a value: it keeps that value in place of the planned
+   * one, and the call doesn't make the default stricter.
+   *
+   * @param files the planned settings of the brokers
+   */
+  boolean keepsInheriting(
+      TopicPlan topic, TopicState state, String name, Map<String, String> files) {
+    if (state.own().contains(name)
+        || !keeps(topic.name(), state, name, Optional.ofNullable(topic.settings().get(name)))) {
+      return false;
+    }
+    Delta next = running().ofDefault(name, Optional.of(Retentions.inherited(name, files)));
+    return !Retentions.deletesRecords(next) || !admission.handChanges().permitsLoss(next);
+  }
+
   /** Returns the plans without the settings that their topics keep. */
   public List<TopicPlan> ofTopics(List<TopicPlan> planned, Map<String, TopicState> existing) {
     List<TopicPlan> plans = new ArrayList<>();
@@ -144,8 +161,17 @@ public final class KeptSettings {
   /** Returns the names of the dynamic settings that may be deleted for all brokers. */
   Set<String> deletable(Collection<String> names) {
     Set<String> deletable = new TreeSet<>(names);
-    deletable.removeIf(name -> keepsDefault(name, Optional.empty()));
+    deletable.removeIf(name -> keepsDefault(name, Optional.empty()) || keepsHidden(name));
     return deletable;
+  }
+
+  /** Checks for a default whose value no broker reports, and that the caller hasn't changed. */
+  private boolean keepsHidden(String name) {
+    return Retentions.settingOf(new Subject.Settings(), name)
+        .filter(setting -> running().isHidden(setting))
+        .map(setting -> running().ofDefault(setting, Optional.empty()))
+        .filter(deletion -> !admission.handChanges().permitsLoss(deletion))
+        .isPresent();
   }
 
   private boolean keepsDefault(String name, Optional<String> value) {
@@ -177,13 +203,14 @@ public final class KeptSettings {
 
   /**
    * Returns the dynamic settings without which the running brokers, or those with these files,
-   * would delete records.
+   * would delete records. A value that no broker reports counts as one of them.
    */
   public Set<String> protecting(Map<String, String> files) {
     return Retentions.OF_TOPICS.stream()
         .filter(
             name ->
-                Retentions.deletesRecords(running().ofDefault(name, Optional.empty()))
+                running().isHidden(name)
+                    || Retentions.deletesRecords(running().ofDefault(name, Optional.empty()))
                     || Retentions.deletesRecords(
                         running().ofDefault(name, Optional.of(Retentions.inherited(name, files)))))
         .map(Retentions::ofBrokers)

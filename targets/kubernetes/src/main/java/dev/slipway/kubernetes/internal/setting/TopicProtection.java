@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -86,18 +85,17 @@ public final class TopicProtection {
         kept.read(plan.topics(), toRead(notes.read(AnnotationKey.TOPIC_SETTINGS)));
     Map<String, Map<String, Optional<String>>> changes =
         changes(existing, notes.admission().updateScope());
-    // If brokers have different defaults, no single value may protect the records on all of them.
-    changes.forEach(
-        (topic, values) ->
-            values
-                .entrySet()
-                .removeIf(
-                    value ->
-                        kept.keeps(
-                            topic,
-                            Objects.requireNonNull(existing.get(topic)),
-                            value.getKey(),
-                            value.getValue())));
+    for (TopicPlan topic : plan.topics()) {
+      TopicState state = existing.get(topic.name());
+      Map<String, Optional<String>> values = changes.get(topic.name());
+      if (state != null && values != null) {
+        values.keySet().removeIf(name -> kept.keepsInheriting(topic, state, name, after));
+        // If brokers have different defaults, no single value may protect the records on all.
+        values
+            .entrySet()
+            .removeIf(value -> kept.keeps(topic.name(), state, value.getKey(), value.getValue()));
+      }
+    }
     changes.values().removeIf(Map::isEmpty);
     notes.add(AnnotationKey.TOPIC_SETTINGS, keys(changes));
     admin.configureTopics(changes);

@@ -124,7 +124,9 @@ public final class HandChanges {
             "User:"
                 + PrintableText.escaped(acl.user())
                 + " has DENY ACLs that no specification has.",
-            "leave them as long as the user has a valid certificate or an open connection. Only to end the lock-out, delete them with kafka-acls.sh");
+            acl.user().equals("*")
+                ? "add them to the specification. Only if all users may have that access, delete them with kafka-acls.sh"
+                : "leave them as long as the user has a valid certificate or an open connection. Only to end the lock-out, delete them with kafka-acls.sh");
   }
 
   private boolean warn(String place, String value, String finding, String fix) {
@@ -144,7 +146,7 @@ public final class HandChanges {
   }
 
   /** Checks an effect that deletes records. */
-  boolean permitsLoss(Delta change) {
+  public boolean permitsLoss(Delta change) {
     return mode == Mode.UNDO || requested.has(change);
   }
 

@@ -123,6 +123,11 @@ class HandChangesTest {
         .contains("The topic has retention.ms=30", "This call leaves", "deployApproved");
     assertThat(warnings.get(1).toString())
         .contains("The brokers have log.retention.ms=30", "kafka-configs.sh");
+    assertThat(warnings.get(2).toString()).contains("lock-out");
+
+    assertThat(changes.keeps(new AclPlan("*", "TOPIC", "secret-", true, "READ", true, "*")))
+        .isTrue();
+    assertThat(warnings.get(3).toString()).contains("add them to the specification");
   }
 
   @ParameterizedTest
