@@ -23,6 +23,9 @@ final class AccessJudge {
   /** The denials whose end the running call has accepted. */
   private final Set<AclBinding> accepted = new HashSet<>();
 
+  /** Whether the running call has asked to turn security off. */
+  private boolean endsSecurity;
+
   AccessJudge(Simulation simulation) {
     this.simulation = simulation;
     this.kafka = simulation.kafka;
@@ -30,13 +33,22 @@ final class AccessJudge {
 
   /** Notes a denial by hand, if all brokers enforce it. */
   void deny(AclBinding denial) {
-    if (kafka.processes(ServerProcess::isBroker).stream()
-        .allMatch(broker -> broker.file.containsKey("authorizer.class.name"))) {
+    if (!endsSecurity
+        && kafka.processes(ServerProcess::isBroker).stream()
+            .allMatch(broker -> broker.file.containsKey("authorizer.class.name"))) {
       denials.add(denial);
     }
   }
 
-  /** Notes the end of some denials, by hand or with the whole security of the cluster. */
+  /**
+   * Notes that the running call turns security off, which also ends the denials added meanwhile.
+   */
+  void endSecurity() {
+    endsSecurity = true;
+    denials.clear();
+  }
+
+  /** Notes the end of some denials, by hand or with the volumes of the cluster. */
   void lift(Predicate<AclBinding> which) {
     denials.removeIf(which);
   }
@@ -50,6 +62,7 @@ final class AccessJudge {
   void end() {
     denials.removeIf(acl -> accepted.contains(acl) && !kafka.acls.contains(acl));
     accepted.clear();
+    endsSecurity = false;
   }
 
   void check() {

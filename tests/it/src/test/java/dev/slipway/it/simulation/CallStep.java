@@ -168,6 +168,9 @@ enum CallStep implements Walk.Kind {
 
   /** Replaces the cluster by a new one with its backup, and repeats a restore that fails. */
   private static void restore(Walk walk, Dice dice) {
+    if (!KafkaToolStep.serves(walk)) {
+      return;
+    }
     BackupStore backup;
     try {
       backup = ModelBackup.of(walk.simulation);

@@ -216,7 +216,7 @@ enum KafkaToolStep implements Walk.Kind {
     }
   }
 
-  private static boolean serves(Walk walk) {
+  static boolean serves(Walk walk) {
     return walk.simulation.read(
         () -> walk.kafka.brokers().stream().anyMatch(walk.kafka::hasQuorum));
   }

@@ -176,6 +176,7 @@ final class RecordJudge {
     for (int id = 0; id < Math.max(stored.kafka().brokers(), given.kafka().brokers()); id++) {
       findExpendable(id, Set.of(), stored);
       findExpendable(id, earlier, stored);
+      findExpendable(id, requested, given);
       findExpendable(id, all, given);
     }
   }

@@ -218,7 +218,7 @@ final class WalkCalls {
             walk.irreversible.requestFinalization(spec);
           }
           if (spec.security().isEmpty()) {
-            walk.access.lift(denial -> true);
+            walk.access.endSecurity();
           }
           walk.irreversible.requestDeletion(
               name ->
