@@ -181,15 +181,27 @@ class ApprovedChangesTest {
 
   @Test
   void ratesDeletionOfDynamicSettingByFile() {
-    ClusterSpec next = with(SPEC, kafka -> kafka.setting("log.retention.ms", "50"));
+    String minimum = "min.insync.replicas";
+    ClusterSpec next = with(SPEC, kafka -> kafka.setting(minimum, "2"));
+    context =
+        ApprovedChanges.Context.of(
+            difference(next, running(with(SPEC, kafka -> kafka.setting(minimum, "1")))));
+
+    assertThat(List.of(2, 3))
+        .map(dynamic -> covers(Delta.of(new Subject.Settings(), minimum, dynamic, null)))
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void keepsEffectiveRatingOfDeletedRetention() {
     context =
         ApprovedChanges.Context.of(
             difference(
-                next, running(with(SPEC, kafka -> kafka.setting("log.retention.ms", "10")))));
+                with(SPEC, kafka -> kafka.setting("log.retention.ms", "50")), running(SPEC)));
+    // The running brokers have other files than the planned ones.
+    Delta deletion = Delta.of(new Subject.Settings(), "log.retention.ms", 20, null);
 
-    assertThat(List.of(20, 90))
-        .map(dynamic -> covers(Delta.of(new Subject.Settings(), "log.retention.ms", dynamic, null)))
-        .containsExactly(true, false);
+    assertThat(covers(new Effect.Value(deletion, Set.of(RiskCode.DELETED_RECORDS)))).isFalse();
   }
 
   @Test
