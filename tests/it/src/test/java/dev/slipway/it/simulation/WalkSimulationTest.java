@@ -27,8 +27,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class WalkSimulationTest {
 
   private static final int STEPS = 100;
-  private static final int SEEDS = 6;
-  private static final int SEEDS_OF_RELEASE = 60;
+
+  /** The seeds of the plain run, which take about 2 minutes on two cores. */
+  private static final String SEEDS = "2001-2012";
+
+  /** The further seeds of the part {@code walks}, which takes about 15 minutes. */
+  private static final String MORE_SEEDS = "2013-2100";
 
   @RegisterExtension
   static final ApiServerExtension API = new ApiServerExtension(SimulationTest.class);
@@ -40,23 +44,23 @@ class WalkSimulationTest {
 
   @TestFactory
   Stream<DynamicTest> losesOnlyWhatIsAskedFor() {
-    return walks(
-        Stream.of(System.getProperty("walk.seeds", "1-" + SEEDS).split(",", -1))
-            .map(range -> range.split("-", -1))
-            .flatMapToLong(
-                ends ->
-                    LongStream.rangeClosed(
-                        Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]))));
+    return walks(System.getProperty("walk.seeds", SEEDS));
   }
 
   @TestFactory
   @Repeat
   Stream<DynamicTest> losesOnlyWhatIsAskedForInMoreWalks() {
-    return walks(LongStream.rangeClosed(SEEDS + 1, SEEDS_OF_RELEASE));
+    return walks(MORE_SEEDS);
   }
 
-  private static Stream<DynamicTest> walks(LongStream seeds) {
-    return seeds.mapToObj(seed -> dynamicTest("walk " + seed, () -> walk(seed)));
+  private static Stream<DynamicTest> walks(String seeds) {
+    return Stream.of(seeds.split(",", -1))
+        .map(range -> range.split("-", -1))
+        .flatMapToLong(
+            ends ->
+                LongStream.rangeClosed(
+                    Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
+        .mapToObj(seed -> dynamicTest("walk " + seed, () -> walk(seed)));
   }
 
   private static void walk(long seed) {
