@@ -7,6 +7,7 @@ import dev.slipway.core.plan.UserPlan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Lists the users and ACLs of a plan, also of one that is still changing to TLS. */
 public final class PlannedUsers {
@@ -21,6 +22,26 @@ public final class PlannedUsers {
 
   /** Returns the ACLs as Kafka stores them, with principals in place of the names of users. */
   public static Set<AclPlan> aclsInKafka(ClusterPlan plan) {
+    return acls(
+        plan,
+        (user, acl) ->
+            new AclPlan(
+                user.principal(),
+                acl.resource(),
+                acl.name(),
+                acl.isPrefix(),
+                acl.operation(),
+                acl.isDenied(),
+                acl.host()));
+  }
+
+  /** Returns the ACLs of single users and those of all users; none without {@code secured(...)}. */
+  public static Set<AclPlan> acls(ClusterPlan plan) {
+    return acls(plan, (user, acl) -> acl);
+  }
+
+  private static Set<AclPlan> acls(
+      ClusterPlan plan, BiFunction<UserPlan, AclPlan, AclPlan> ofUser) {
     Set<AclPlan> acls = new HashSet<>();
     plan.spec()
         .security()
@@ -28,31 +49,8 @@ public final class PlannedUsers {
             security -> {
               acls.addAll(SharedPermissions.acls(security));
               for (UserPlan user : of(plan)) {
-                for (AclPlan acl : user.acls()) {
-                  acls.add(
-                      new AclPlan(
-                          user.principal(),
-                          acl.resource(),
-                          acl.name(),
-                          acl.isPrefix(),
-                          acl.operation(),
-                          acl.isDenied(),
-                          acl.host()));
-                }
+                user.acls().forEach(acl -> acls.add(ofUser.apply(user, acl)));
               }
-            });
-    return acls;
-  }
-
-  /** Returns the ACLs of single users and those of all users; none without {@code secured(...)}. */
-  public static Set<AclPlan> acls(ClusterPlan plan) {
-    Set<AclPlan> acls = new HashSet<>();
-    plan.spec()
-        .security()
-        .ifPresent(
-            security -> {
-              acls.addAll(SharedPermissions.acls(security));
-              of(plan).forEach(user -> acls.addAll(user.acls()));
             });
     return acls;
   }
