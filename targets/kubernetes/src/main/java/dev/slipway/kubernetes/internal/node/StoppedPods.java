@@ -30,16 +30,14 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +72,7 @@ final class StoppedPods {
   /** The least number of running pods with which the workload can serve. */
   private final int minRunning;
 
-  private final Map<String, Pod> away = new HashMap<>();
+  private final Set<String> away = new HashSet<>();
   private @Nullable StatefulSet withheld;
   private String deployed = "";
 
@@ -106,7 +104,7 @@ final class StoppedPods {
         "Stop",
         "stop " + pod,
         (call, tracker) -> {
-          if (away.containsKey(pod)) {
+          if (away.contains(pod)) {
             return;
           }
           EndedPods ended = EndedPods.named(namespace, List.of(pod));
@@ -126,7 +124,7 @@ final class StoppedPods {
             throw failure(pod, "can't be stopped", null);
           }
           Ownership.requireOwn(plan.name(), there);
-          away.put(pod, there);
+          away.add(pod);
           if (grace == null) {
             new BrokerShutdown(call.writer(), current, tracker).delete(there);
           } else {
@@ -161,7 +159,7 @@ final class StoppedPods {
 
   private void start(String pod, KubernetesWriter writer, ProgressTracker tracker) {
     ExemptNodes exempt = new ExemptNodes(writer, workload);
-    boolean needed = losesData && away.containsKey(pod) && all - away.size() < minRunning;
+    boolean needed = losesData && away.contains(pod) && all - away.size() < minRunning;
     if (needed) {
       // The other servers are too few to serve without this one.
       exempt.write(Set.of(pod));
@@ -210,16 +208,16 @@ final class StoppedPods {
   }
 
   private void recreate(String pod, KubernetesWriter writer) {
-    Pod was = away.get(pod);
-    boolean last = away.size() == (was == null ? 0 : 1);
+    boolean isAway = away.contains(pod);
+    boolean last = away.size() == (isAway ? 1 : 0);
     // A StatefulSet that exists was created by a later deployment, and recreates the pod itself.
-    if (set().get() == null) {
-      if (last && withheld != null) {
-        requireSameDeployment();
-        restore(withheld, writer);
-      } else if (was != null) {
-        requireSameDeployment();
-        writer.create(unscheduledCopy(was));
+    if (set().get() == null && (isAway || (last && withheld != null))) {
+      requireSameDeployment();
+      StatefulSet set = Objects.requireNonNull(withheld);
+      if (last) {
+        restore(set, writer);
+      } else {
+        writer.create(TemplatePod.of(set, pod));
       }
     }
     away.remove(pod);
@@ -233,7 +231,7 @@ final class StoppedPods {
    * Restoring the StatefulSet would otherwise undo a later deployment.
    */
   private void requireSameDeployment() {
-    if (!deployed.equals(deployed())) {
+    if (withheld == null || !deployed.equals(deployed())) {
       throw new ApplyException(
           FailureCode.CONCURRENT_CHANGE,
           "Cluster '"
@@ -281,15 +279,6 @@ final class StoppedPods {
             .build(),
         false);
     FieldManagers.restore(writer, set);
-  }
-
-  private static Pod unscheduledCopy(Pod pod) {
-    return new PodBuilder()
-        .withMetadata(identity(pod.getMetadata()))
-        .withNewSpecLike(pod.getSpec())
-        .withNodeName(null)
-        .endSpec()
-        .build();
   }
 
   private static ObjectMeta identity(ObjectMeta there) {
