@@ -40,6 +40,8 @@ public final class BrokerQuestion {
   private static final int TOPIC = 2;
   private static final int SOURCE_TOPIC = 1;
   private static final int TOPICS_IN_REQUEST = 500;
+  private static final int UNKNOWN_TOPIC = 3;
+  private static final int INVALID_REQUEST = 42;
 
   private BrokerQuestion() {}
 
@@ -95,7 +97,11 @@ public final class BrokerQuestion {
     DataInputStream answer = client.request(DESCRIBE_CONFIGS, VERSION, body -> describe(body, id));
     answer.readInt(); // throttle time
     KafkaProtocolClient.require(answer.readInt(), 1, "results");
-    return answer.readShort() == 0;
+    short error = answer.readShort();
+    if (error != INVALID_REQUEST) {
+      KafkaProtocolClient.require(error, 0, "Kafka's error code for the settings of broker " + id);
+    }
+    return error == 0;
   }
 
   private static void describe(DataOutputStream body, int id) throws IOException {
@@ -174,10 +180,13 @@ public final class BrokerQuestion {
       throws IOException {
     response.readInt(); // throttle time
     for (int topics = response.readInt(); topics > 0; topics--) {
-      response.readShort(); // error
+      short error = response.readShort();
       KafkaProtocolClient.text(response); // its message
       response.readByte(); // type
       String topic = KafkaProtocolClient.text(response);
+      if (error != UNKNOWN_TOPIC) {
+        KafkaProtocolClient.require(error, 0, "Kafka's error code for the settings of " + topic);
+      }
       for (int entries = response.readInt(); entries > 0; entries--) {
         String name = KafkaProtocolClient.text(response);
         KafkaProtocolClient.text(response); // value

@@ -89,8 +89,7 @@ final class DescribeQuorumClient {
       int id = answer.readInt();
       answer.skipNBytes(Long.BYTES + Long.BYTES); // the end of its log, when it last asked for more
       caughtUp.put(id, answer.readLong());
-      KafkaProtocolClient.require(
-          answer.readByte(), 0, "tagged fields in the controller's response");
+      KafkaProtocolClient.skipTags(answer);
     }
     long now = Collections.max(caughtUp.values());
     Map<Integer, Boolean> members = new TreeMap<>();

@@ -92,7 +92,9 @@ public final class KafkaProtocolClient implements Closeable {
               + size
               + " bytes");
     }
-    DataInputStream answer = new DataInputStream(new ByteArrayInputStream(in.readNBytes(size)));
+    byte[] response = in.readNBytes(size);
+    require(response.length, size, "bytes in Kafka's response");
+    DataInputStream answer = new DataInputStream(new ByteArrayInputStream(response));
     require(answer.readInt(), key, "correlation id in Kafka's response");
     return answer;
   }
@@ -110,8 +112,18 @@ public final class KafkaProtocolClient implements Closeable {
               request.writeByte(0);
               body.write(request);
             });
-    require(answer.readByte(), 0, "tagged fields in Kafka's response");
+    skipTags(answer);
     return answer;
+  }
+
+  /**
+   * Skips the tagged fields at the end of a structure. A later Kafka may add some to any version.
+   */
+  public static void skipTags(DataInputStream in) throws IOException {
+    for (int left = length(in) + 1; left > 0; left--) {
+      length(in); // tag
+      in.skipNBytes(length(in) + 1L);
+    }
   }
 
   public static void require(int found, int expected, String what) throws IOException {
