@@ -33,7 +33,7 @@ rules:
   resources: [pods]
   verbs: [get, list, watch, delete]
 # To change the cluster's labels and annotations without a restart, to renew certificates at once,
-# and to stop a broker before its sidecar in Open Service Mesh.
+# and to stop a broker before its sidecar in Open Service Mesh, or before it gives up its volume.
 - apiGroups: [""]
   resources: [pods]
   verbs: [patch]
@@ -58,8 +58,12 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, watch, patch]
-# For verify() in a mesh, which creates a pod outside the mesh to check that its connections are
-# refused. Also for tests that stop several servers of one kind and start them again.
+# To try a new volume before a node moves to it.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [create]
+# For that trial, and for verify() in a mesh, which creates a pod outside the mesh to check that its
+# connections are refused. Also for tests that stop several servers of one kind and start them again.
 - apiGroups: [""]
   resources: [pods]
   verbs: [create]

@@ -173,6 +173,8 @@
           <!-- A JVM that can't load its agent doesn't start, and custom images may have Java 11. -->
           <execution>
             <id>compile-agent</id>
+            <!-- It comes first, since other classes use the agent's. -->
+            <phase>process-resources</phase>
             <goals>
               <goal>compile</goal>
             </goals>

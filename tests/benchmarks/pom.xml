@@ -24,7 +24,7 @@
     <bench.runs>5</bench.runs>
     <!-- The maximum heap of the JVM that runs the benchmark. -->
     <bench.heap>2g</bench.heap>
-    <!-- A regular expression for the rows of the benchmarks Start and Suite. -->
+    <!-- A regular expression for the rows of the benchmarks Size, Start and Suite. -->
     <bench.of>.</bench.of>
   </properties>
 
@@ -206,7 +206,7 @@
                     <classpath/>
                     <argument>dev.slipway.bench.${bench}Benchmark</argument>
                     <argument>${bench.runs}</argument>
-                    <!-- Only Start and Suite read the further arguments. -->
+                    <!-- Only Size, Start and Suite read the further arguments. -->
                     <argument>${project.basedir}/fixtures/start</argument>
                     <argument>${project.build.directory}/start</argument>
                     <argument>${bench.slipway}</argument>

@@ -187,6 +187,10 @@ public final class KubernetesTarget
    * Deletes the volumes of removed brokers, including those that earlier deployments removed, once
    * Kafka has no replicas on them. If unspecified, the volumes stay, and a new broker with the same
    * id starts with the old data. Needs {@code delete} of {@code persistentvolumeclaims}.
+   *
+   * <p>It also lets nodes move to volumes of another StorageClass or size, which deletes each
+   * former volume while other nodes have its data. If unspecified, only {@link #deployApproved}
+   * begins such a move.
    */
   @CheckReturnValue
   public KubernetesTarget deleteEmptiedVolumes() {

@@ -151,7 +151,8 @@ public final class RollBenchmark {
     target.attach(NAME).deleteWithVolumes();
   }
 
-  private static void restart(PodResource pod) {
+  /** Deletes a pod, and returns when its successor is ready. */
+  static void restart(PodResource pod) {
     String before = pod.get().getMetadata().getUid();
     pod.delete();
     pod.waitUntilCondition(

@@ -11,17 +11,28 @@ import dev.slipway.testing.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Measures a secured cluster of three brokers with 20 topics and 5 users, and with ten and a
- * hundred times as many, on the {@link TestCluster}.
+ * hundred times as many, on the {@link TestCluster}. {@link GuardTimes} follows.
  */
 public final class SizeBenchmark {
   private SizeBenchmark() {}
 
-  /** Runs the benchmark once. */
-  public static void main(String[] arguments) {
+  /** Runs the benchmark. The fifth argument selects {@code deploy} or {@code guard}. */
+  public static void main(String[] arguments) throws Exception {
+    Pattern parts = Pattern.compile(arguments.length > 4 ? arguments[4] : ".");
+    if (parts.matcher("deploy").find()) {
+      deployEachSize();
+    }
+    if (parts.matcher("guard").find()) {
+      GuardTimes.measure(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 5);
+    }
+  }
+
+  private static void deployEachSize() {
     System.out.printf(
         "| topics, users | deploy s | without a change s | diff s | verify s |%n|---|---|---|---|---|%n");
     try (KubernetesClient client = TestCluster.clientBuilder().build()) {

@@ -60,4 +60,12 @@ public interface ExtendedAdmin {
    * @throws IllegalStateException if any of them can't be read
    */
   StoredSettings storedSettings();
+
+  /**
+   * Reads the replicas of all partitions, including those that a reassignment adds or removes.
+   *
+   * @param withSizes whether the sizes are read from all registered brokers; otherwise they are 0
+   * @throws IllegalStateException if any of this can't be read
+   */
+  List<PartitionSync> partitionsInSync(boolean withSizes);
 }

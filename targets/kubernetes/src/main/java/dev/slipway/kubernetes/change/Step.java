@@ -78,7 +78,7 @@ public record Step(Kind kind, String subject, List<Change> changes) {
     ALIASES("apply names for clients", "in their namespaces; does not affect running pods"),
 
     /** Enlarges PersistentVolumeClaims. */
-    VOLUMES("enlarge volumes", "pods keep running; volumes can't shrink again"),
+    VOLUMES("enlarge volumes", "pods keep running; volumes shrink again only by a move"),
     /** Applies StatefulSets. Existing pods are restarted by later steps only. */
     WORKLOADS("apply StatefulSets", "creates missing pods, restarts none"),
     /**
@@ -148,7 +148,10 @@ public record Step(Kind kind, String subject, List<Change> changes) {
     /** Keeps namespaces that were created for a deleted cluster, since others use them. */
     KEEP_NAMESPACES("keep namespaces", "they contain claims, workloads or clusters of others"),
     /** Changes the labels and annotations of the cluster on existing pods and claims. */
-    LABELS("update labels and annotations", "restarts none");
+    LABELS("update labels and annotations", "restarts none"),
+    /** Replaces the volumes of nodes by those of another class or size. */
+    MOVE_VOLUMES(
+        "replace the volumes of", "one node at a time; each copies its data from the others");
 
     private final String does;
     private final String risk;

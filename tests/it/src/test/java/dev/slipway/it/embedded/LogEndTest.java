@@ -3,22 +3,23 @@ package dev.slipway.it.embedded;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
-import dev.slipway.core.internal.protocol.LogEndClient;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.probe.BrokerQuestion;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
+import dev.slipway.kubernetes.internal.agent.ReplicaLogClient;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Until;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.TopicWriter;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -67,12 +68,17 @@ class LogEndTest {
   private static LogEnd end(EmbeddedDeployment kafka, int broker) throws IOException {
     Endpoint address = Endpoint.parse(kafka.bootstrapServers().split(",", -1)[broker]);
     ListenerSecurity security = new ListenerSecurity.Plaintext();
-    return Objects.requireNonNull(
-        LogEndClient.read(
-                address,
-                security,
-                BrokerQuestion.endOffsets(address, security, List.of(LEDGER), Until.LIMIT),
-                Until.LIMIT)
-            .get(LEDGER));
+    List<LogEnd> ends = new ArrayList<>();
+    try (KafkaProtocolClient client = KafkaProtocolClient.open(address, security, Until.LIMIT)) {
+      new ReplicaLogClient(
+              (key, version, body) ->
+                  client.request(key, version, out -> out.write(body)).readAllBytes())
+          .readEnds(
+              List.of(LEDGER.name()),
+              (name, end) -> ends.add(new LogEnd(end.epoch(), end.offset())));
+    }
+    assertThat(BrokerQuestion.endOffsets(address, security, List.of(LEDGER), Until.LIMIT))
+        .containsEntry(LEDGER, ends.get(0).offset());
+    return ends.get(0);
   }
 }

@@ -1,10 +1,12 @@
 package dev.slipway.it.kubernetes;
 
 import static dev.slipway.dsl.Slipway.cluster;
+import static dev.slipway.dsl.Slipway.persistent;
 import static dev.slipway.dsl.Slipway.serviceAccount;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 import static dev.slipway.mesh.osm.OpenServiceMesh.OSM;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.KubernetesDeployment;
@@ -12,6 +14,7 @@ import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.StoppedContainer;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -87,7 +90,9 @@ class OsmMeshTest {
               PatchContext.of(PatchType.STRATEGIC_MERGE),
               real.client()
                   .getKubernetesSerialization()
-                  .asJson(StoppedContainer.patch(stopped, Instant.now())));
+                  .asJson(
+                      StoppedContainer.patch(
+                          stopped, StoppedContainer.images(stopped).get(0), Instant.now())));
       awaitSuccessor(0, stopped);
       Verified.within(Until.LIMIT, kafka);
 
@@ -160,6 +165,75 @@ class OsmMeshTest {
     real.target().deploy(spec).close();
 
     assertThat(evict(0)).contains(GIVEN_UP, COMPLETE);
+  }
+
+  /** The sidecar starts after the broker, and two stopped brokers have no StatefulSet. */
+  @Test
+  @Order(4)
+  void holdsBackOutdatedCopyWithCleanShutdown() throws Exception {
+    ClusterSpec spec =
+        cluster()
+            .zookeeper(servers -> servers.servers(1).storage(persistent("1Gi")))
+            .kafka(
+                kafka ->
+                    kafka
+                        .brokers(2)
+                        .storage(persistent("1Gi"))
+                        .topic(TOPIC, topic -> topic.partitions(1)))
+            .mesh(OSM)
+            .build();
+    try (KubernetesDeployment kafka = real.target().deploy(spec)) {
+      PodShell volume = mountVolumeOfBroker(1);
+      kafka.broker(1).stop();
+      volume.run("cd /volume && test -e logs/.kafka_cleanshutdown && cp -a logs copy");
+      kafka.broker(1).start();
+      Traffic traffic = Traffic.start(kafka.clientSettings(), TOPIC);
+      traffic.awaitAcknowledged(30);
+      traffic.stop();
+      kafka.broker(0).stop();
+      kafka.broker(1).stop();
+      volume.run("cd /volume && rm -r logs && mv copy logs");
+
+      kafka.broker(0).start();
+
+      assertThatThrownBy(() -> real.target().deploy(spec))
+          .hasMessageContainingAll("outdated volumes", TOPIC + "-0", "recoverPartitions()");
+      assertThat(kafka.recoverPartitions()).contains(TOPIC + "-0");
+      real.target().deploy(spec).close();
+      assertThat(traffic.lost(1)).isEmpty();
+    }
+  }
+
+  /** Starts a pod outside the mesh that has the volume of a broker in {@code /volume}. */
+  private PodShell mountVolumeOfBroker(int ordinal) {
+    Pod tools =
+        new PodBuilder()
+            .withNewMetadata()
+            .withNamespace(NAMESPACE)
+            .withName("volume")
+            .addToAnnotations("openservicemesh.io/sidecar-injection", "disabled")
+            .endMetadata()
+            .withNewSpec()
+            .withNodeName(broker(ordinal).get().getSpec().getNodeName())
+            .addNewContainer()
+            .withName("shell")
+            .withImage(PodShell.IMAGE)
+            .withCommand("sleep", "3600")
+            .addNewVolumeMount()
+            .withName("data")
+            .withMountPath("/volume")
+            .endVolumeMount()
+            .endContainer()
+            .addNewVolume()
+            .withName("data")
+            .withNewPersistentVolumeClaim("data-kafka-broker-" + ordinal, false)
+            .endVolume()
+            .endSpec()
+            .build();
+    real.client()
+        .resource(real.client().resource(tools).create())
+        .waitUntilReady(5, TimeUnit.MINUTES);
+    return new PodShell(real.client(), NAMESPACE, "volume");
   }
 
   private PodResource broker(int ordinal) {

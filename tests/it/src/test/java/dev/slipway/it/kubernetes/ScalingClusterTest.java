@@ -406,7 +406,7 @@ class ScalingClusterTest {
     assertThatThrownBy(() -> target().deploy(larger))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
-        .hasMessageContainingAll("allowVolumeExpansion", "scaled-broker-3");
+        .hasMessageContainingAll("move to other volumes", "scaled-broker");
     createStorageClass(true);
     assertThat(target().diff(larger).steps())
         .extracting(Step::kind)
@@ -432,7 +432,7 @@ class ScalingClusterTest {
     assertThatThrownBy(() -> target().deploy(spec(4)))
         .isInstanceOf(ApplyException.class)
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE))
-        .hasMessageContaining("shrink");
+        .hasMessageContaining("move to other volumes");
   }
 
   /**

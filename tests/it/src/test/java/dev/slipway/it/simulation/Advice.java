@@ -27,7 +27,9 @@ final class Advice {
     List<Risk.Kind> risks =
         Stream.of(Risk.Kind.values()).filter(kind -> fix.contains("Risk.Kind." + kind)).toList();
     Call failed = failure.call();
-    if (!risks.isEmpty() || fix.contains("forceConflicts()")) {
+    if (!risks.isEmpty()
+        || fix.contains("forceConflicts()")
+        || fix.contains("deleteEmptiedVolumes()")) {
       return Optional.of(failed.with(options(fix), risks));
     }
     if (fix.contains("recoverPartitions()")) {
@@ -57,7 +59,13 @@ final class Advice {
   }
 
   private static List<Option> options(String advice) {
-    return Map.of("holdBeforeFinalizing()", Option.HOLD, "forceConflicts()", Option.FORCE)
+    return Map.of(
+            "holdBeforeFinalizing()",
+            Option.HOLD,
+            "forceConflicts()",
+            Option.FORCE,
+            "deleteEmptiedVolumes()",
+            Option.DELETE_EMPTIED_VOLUMES)
         .entrySet()
         .stream()
         .filter(option -> advice.contains(option.getKey()))

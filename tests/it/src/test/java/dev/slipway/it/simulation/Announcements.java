@@ -108,10 +108,17 @@ record Announcements(
   private boolean isListed(Write write) {
     if (write.isOfThrottle()) {
       return has(Action.REMOVE, "Replication throttle", "")
-          || hasStep(Step.Kind.DRAIN)
+          || hasStep(Step.Kind.DRAIN, Step.Kind.MOVE_VOLUMES)
           || diff.changes().stream()
               .anyMatch(
                   change -> change.object().startsWith("Topic ") && mentions(change, "replicas"));
+    }
+    if (Set.of("pods", "persistentvolumeclaims").contains(write.resource())
+        && (write.name().isEmpty() || write.name().contains("-trial-"))) {
+      // These objects have random names.
+      return has(Action.CREATE, "Trial volumes", "")
+          || (write.request().equals("DELETE") && has(Action.REMOVE, "Trial volumes", ""))
+          || (write.name().isEmpty() && isListedObject(write));
     }
     return switch (write.resource()) {
       case "topic" -> isListedOfTopic(write);
@@ -125,10 +132,13 @@ record Announcements(
                           : change.action() == Action.RESTART && mentions(change, write.detail()));
       case "user" -> isListedOfUser(write);
       case "cluster" -> isListedOfCluster(write);
-      default ->
-          diff.changes().stream()
-              .anyMatch(change -> names(change, write) && hasVerb(change.action(), write));
+      default -> isListedObject(write);
     };
+  }
+
+  private boolean isListedObject(Write write) {
+    return diff.changes().stream()
+        .anyMatch(change -> names(change, write) && hasVerb(change.action(), write));
   }
 
   private boolean isListedOfTopic(Write write) {
@@ -174,9 +184,12 @@ record Announcements(
     };
   }
 
-  private static boolean hasVerb(Action action, Write write) {
+  private boolean hasVerb(Action action, Write write) {
     if (!write.request().equals("DELETE")) {
-      return action == Action.CREATE || action == Action.PATCH;
+      // A moving broker is stopped by a patch of its pod.
+      return action == Action.CREATE
+          || action == Action.PATCH
+          || (action == Action.RESTART && hasStep(Step.Kind.MOVE_VOLUMES));
     }
     return action == Action.REMOVE
         || (action == Action.RESTART && write.resource().equals("pods"))

@@ -46,8 +46,10 @@ enum Condition {
       case HEALTHY -> true;
       case CONTAINER_RESTARTS -> pair.changesSettings();
       case READY_BROKER_LAGS, VOLUME_LOST ->
-          Set.of(Pair.STATIC_SETTINGS, Pair.BUFFER, Pair.UPGRADE).contains(pair);
-      case READY_VOTER_LAGS -> pair == Pair.UPGRADE || pair == Pair.SECURING;
+          Set.of(Pair.STATIC_SETTINGS, Pair.BUFFER, Pair.UPGRADE, Pair.OTHER_VOLUMES)
+              .contains(pair);
+      case READY_VOTER_LAGS ->
+          Set.of(Pair.UPGRADE, Pair.SECURING, Pair.OTHER_VOLUMES).contains(pair);
       case LATE_ADDRESSES, NO_ADDRESSES, DEAD_ADDRESSES -> pair.addsLoadBalancers();
       case QUORUM_NODE_DOWN -> pair != Pair.CREATION && layout != Layout.COMBINED;
       case BROKER_DOWN, BROKER_LAGS, CHANGED_BY_HAND -> pair != Pair.CREATION;

@@ -6,6 +6,7 @@ import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.model.SecuritySpec;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import java.util.Map;
@@ -150,7 +151,14 @@ record Edit(String text, UnaryOperator<ClusterSpec> function) {
   private static Edit ofNodes(Dice dice) {
     int brokers = dice.of(3, 4);
     String size = dice.of("2Gi", "3Gi");
-    return switch (dice.weighted(6, 3, 1)) {
+    StorageSpec other =
+        StorageSpec.persistent(
+            size, dice.of(KubernetesModel.STORAGE_CLASS, KubernetesModel.FIXED_CLASS));
+    return switch (dice.weighted(6, 3, 2, 1)) {
+      case 2 ->
+          new Edit(
+              "volumes: " + other,
+              spec -> cluster(spec).kafka(kafka -> kafka.storage(other)).build());
       case 0 -> setting("queued.max.requests", dice.of("300", "400", "450"));
       case 1 ->
           new Edit(

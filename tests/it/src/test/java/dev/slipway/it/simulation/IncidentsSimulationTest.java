@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.testing.ApiServerExtension;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -231,7 +232,8 @@ class IncidentsSimulationTest {
     deploy(Pair.LARGER_VOLUMES.after.apply(spec));
 
     assertThat(kubernetes.restarted).containsExactlyInAnyOrder("shop-broker-0", "shop-broker-1");
-    assertThatThrownBy(() -> deploy(spec)).hasMessageContaining("fix: keep the size 2Gi");
+    assertThatThrownBy(() -> deploy(spec))
+        .hasMessageContainingAll("from 2Gi", "fix: keep the deployed storage");
   }
 
   @Test
@@ -279,7 +281,8 @@ class IncidentsSimulationTest {
           .contains("shop-broker-2", "audit-0", "recoverPartitions()");
       simulation.change("the longest replica is down", () -> kubernetes.failNode("shop-broker-1"));
       assertThatThrownBy(running::recoverPartitions)
-          .hasMessageContainingAll("broker 1", "no leader was elected");
+          .hasMessageContainingAll("broker 1", "no leader was elected")
+          .hasMessageNotContaining("delete");
       Condition.end(simulation);
       simulation.settle();
       assertThat(running.recoverPartitions()).contains("audit-0", "orders-2");
@@ -287,6 +290,36 @@ class IncidentsSimulationTest {
     deploy(spec);
 
     assertThat(kafka.partitions()).allMatch(partition -> partition.inSync.size() == 3);
+  }
+
+  @Test
+  void holdsBackOutdatedCopyWhoseNetworkComesLate() {
+    ClusterSpec spec = deploy(spec(Layout.ZOOKEEPER));
+    simulation.change(
+        "the brokers stop in turn, and the last one gets a copy",
+        () -> {
+          kafka
+              .partitions()
+              .forEach(partition -> partition.append(Instant.now().toEpochMilli(), "key", "value"));
+          kubernetes.pending.add("shop-broker-2");
+          List.of("shop-broker-0", "shop-broker-1", "shop-broker-2").forEach(kubernetes::removePod);
+          kafka.restoreCopy("shop-broker-2");
+          kafka.networkDelays.put("shop-broker-2", 60);
+        });
+    simulation.settle();
+    Condition.end(simulation);
+    simulation.settle();
+
+    try (KubernetesDeployment running = target.attach(Layout.CLUSTER, simulation.namespace)) {
+      assertThat(running.diagnose().losses())
+          .singleElement()
+          .asString()
+          .contains("outdated volumes", "audit-0");
+      assertThat(running.recoverPartitions()).contains("audit-0");
+    }
+    deploy(spec);
+
+    assertThat(kafka.partitions()).allMatch(partition -> partition.records().size() == 1);
   }
 
   @Test

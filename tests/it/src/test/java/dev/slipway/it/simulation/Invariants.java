@@ -58,6 +58,12 @@ final class Invariants {
       protectedNodes.removeIf(node -> node.contains("controller"));
       claims.removeIf(claim -> claim.contains("controller"));
     }
+    if (specs.stream()
+        .map(spec -> spec.kafka().storage())
+        .anyMatch(KubernetesModel.OTHER_STORAGE::equals)) {
+      // The other invariants show whether the nodes could spare their volumes.
+      claims.clear();
+    }
     this.atStart = List.copyOf(kafka.running.values());
     this.usersAtStart = ClusterState.users(kafka);
     this.usersAtAllTimes = new TreeSet<>(usersAtStart);
@@ -82,7 +88,8 @@ final class Invariants {
             <= 1,
         "several nodes have crashed");
     simulation.require(
-        kafka.partitions().noneMatch(partition -> partition.isTruncated),
+        kafka.partitions().noneMatch(partition -> partition.isTruncated)
+            && kafka.harmfulStarts.isEmpty(),
         "replicas have discarded their records");
     if (!specs.isEmpty()) {
       checkSettings();

@@ -1,6 +1,5 @@
 package dev.slipway.it.simulation;
 
-import dev.slipway.kubernetes.internal.agent.EmptyLeader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -70,6 +69,23 @@ final class KafkaModel {
   /** The names of the pods whose brokers have a new volume, and haven't started with it. */
   final Set<String> empty = new HashSet<>();
 
+  /** The names of the pods whose agents have marked their volumes as outdated. */
+  final Set<String> markedOutdated = new HashSet<>();
+
+  /** The names of the pods of combined nodes whose agents wait. */
+  final Set<String> waitingVoters = new HashSet<>();
+
+  /** The seconds after which the next start of a pod has its network, as behind a sidecar. */
+  final Map<String, Integer> networkDelays = new HashMap<>();
+
+  /**
+   * The starts after which a running replica would discard records, although the agent has checked.
+   */
+  final List<String> harmfulStarts = new ArrayList<>();
+
+  /** The bytes of each replica of some topics. */
+  final Map<String, Long> sizes = new HashMap<>();
+
   final Map<String, ServerProcess> running = new TreeMap<>();
 
   /** The names of the pods whose brokers don't catch up. */
@@ -119,6 +135,12 @@ final class KafkaModel {
       Cleanup cause) {}
 
   void start(ServerProcess process) {
+    if (GuardModel.guards(process)
+        && partitions().anyMatch(partition -> discardsRecords(process.id(), partition))) {
+      harmfulStarts.add(process.pod);
+    }
+    Stream.of(markedOutdated, waitingVoters, networkDelays.keySet())
+        .forEach(pods -> pods.remove(process.pod));
     running.put(process.pod, process);
     if (process.isBroker()) {
       brokerIds.put(process.pod, process.id());
@@ -138,6 +160,16 @@ final class KafkaModel {
     }
   }
 
+  private boolean discardsRecords(int broker, TopicModel.Partition partition) {
+    return partition.dependsOn(broker)
+        && partition.replicas.stream()
+            .anyMatch(
+                other ->
+                    broker(other).isPresent()
+                        && partition.ends.getOrDefault(other, 0L)
+                            > partition.ends.getOrDefault(broker, 0L));
+  }
+
   Set<RaftVoterEndpoint> endpoints(ServerProcess controller) {
     Set<RaftVoterEndpoint> endpoints = new HashSet<>();
     listeners(controller, "listeners")
@@ -148,6 +180,7 @@ final class KafkaModel {
   }
 
   void stop(String pod) {
+    waitingVoters.remove(pod);
     ServerProcess process = running.remove(pod);
     if (process != null && process.isBroker()) {
       partitions().forEach(partition -> partition.lose(process.id()));
@@ -159,7 +192,22 @@ final class KafkaModel {
     Integer broker = brokerIds.get(pod);
     if (broker != null) {
       empty.add(pod);
-      partitions().forEach(partition -> partition.logs.remove(broker));
+      markedOutdated.remove(pod);
+      partitions().forEach(partition -> partition.truncate(broker, 0));
+    }
+  }
+
+  /**
+   * Replaces the volume of a broker that isn't running by a copy that lacks the last record of each
+   * log.
+   */
+  void restoreCopy(String pod) {
+    Integer broker = brokerIds.get(pod);
+    if (broker != null) {
+      markedOutdated.remove(pod);
+      partitions()
+          .forEach(
+              partition -> partition.truncate(broker, partition.ends.getOrDefault(broker, 0L) - 1));
     }
   }
 
@@ -167,7 +215,7 @@ final class KafkaModel {
   void loseMetadata() {
     Stream.of(topics, dynamic, passwords, iterations, quotas, voterEndpoints, features)
         .forEach(Map::clear);
-    Stream.of(acls, known, voters, empty).forEach(Set::clear);
+    Stream.of(acls, known, voters, empty, markedOutdated).forEach(Set::clear);
     isLedByKraft = false;
   }
 
@@ -330,31 +378,14 @@ final class KafkaModel {
         && Long.parseLong(settings(process).getOrDefault(CLEANER_BUFFER, "0")) >= 512L << 20;
   }
 
-  /** Checks whether the agent in a broker with a new volume delays its start. */
-  boolean isHeldBack(ServerProcess process) {
-    return empty.contains(process.pod)
-        && process
-            .mounted
-            .getOrDefault("brokers-with-data", "")
-            .lines()
-            .anyMatch(process.pod::equals)
-        && (brokers().isEmpty()
-            || topics.values().stream().anyMatch(topic -> couldLead(process.id(), topic)));
-  }
-
-  private boolean couldLead(int broker, TopicModel topic) {
-    boolean allowsUnclean =
-        Boolean.parseBoolean(settings(topic).get("unclean.leader.election.enable"));
-    return topic.partitions.stream()
-        .anyMatch(
-            partition ->
-                EmptyLeader.isPossible(
-                    broker,
-                    partition.leader,
-                    partition.replicas,
-                    partition.inSync,
-                    List.of(),
-                    allowsUnclean));
+  /** Returns the line with which the agent in a broker delays its start; empty if it doesn't. */
+  Optional<String> waitingLine(ServerProcess process) {
+    Optional<String> line =
+        GuardModel.guards(process) ? new GuardModel(this, process).waitingLine() : Optional.empty();
+    if (line.isPresent() && process.isController()) {
+      waitingVoters.add(process.pod);
+    }
+    return line;
   }
 
   /** Returns the settings of a topic that has none of its own. */

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -33,6 +34,8 @@ enum KubectlStep implements Walk.Kind {
   DRAIN_NODE(3),
   FAIL_NODE(3),
   RESTART_CONTAINER(15),
+  LATE_NETWORK(6),
+  OUTDATED_VOLUME(2),
   REPAIR_NODES(70);
 
   private static final String BROKERS = Layout.CLUSTER + "-broker";
@@ -120,11 +123,45 @@ enum KubectlStep implements Walk.Kind {
       case RESTART_CONTAINER ->
           ifRunning(
               walk, pod, "the container of " + pod + " restarts", kubernetes::restartContainer);
+      case LATE_NETWORK ->
+          walk.byHand(
+              "the next start of " + pod + " gets its network late",
+              () -> walk.kafka.networkDelays.put(pod, dice.of(3, 30, 100)));
+      case OUTDATED_VOLUME -> attachCopy(walk, pod, dice);
       case REPAIR_NODES -> {
         if (walk.simulation.read(() -> !kubernetes.pending.isEmpty())) {
           walk.byHand("all Kubernetes nodes work again", kubernetes.pending::clear);
         }
       }
+    }
+  }
+
+  /** Makes a broker the last one in sync, and starts it with a copy when the others are back. */
+  private static void attachCopy(Walk walk, String pod, Dice dice) {
+    KubernetesModel kubernetes = walk.simulation.kubernetes;
+    List<String> brokers =
+        walk.simulation.read(
+            () -> walk.kafka.brokers().stream().map(broker -> broker.pod).toList());
+    if (!brokers.contains(pod)) {
+      return;
+    }
+    int delay = dice.of(0, 30);
+    walk.byHand(
+        "all brokers stop, and "
+            + pod
+            + " gets a copy of its volume, and its network after "
+            + delay
+            + " s",
+        () -> {
+          brokers.stream().filter(other -> !other.equals(pod)).forEach(kubernetes::removePod);
+          kubernetes.pending.add(pod);
+          kubernetes.removePod(pod);
+          walk.kafka.restoreCopy(pod);
+          walk.kafka.networkDelays.put(pod, delay);
+        });
+    walk.byHand(pod + " may start", () -> kubernetes.pending.remove(pod));
+    if (dice.chance(85)) {
+      CallStep.RECOVER_PARTITIONS.run(walk, dice);
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.kubernetes.internal.image.SecretData;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.pods.StoppedContainer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Node;
@@ -46,6 +48,12 @@ final class KubernetesModel {
   /** The class of the claims whose template names none. */
   static final String STORAGE_CLASS = "expandable";
 
+  /** A class whose volumes can't expand. */
+  static final String FIXED_CLASS = "fixed";
+
+  /** A smaller size than that of the layouts, in that class. */
+  static final StorageSpec OTHER_STORAGE = StorageSpec.persistent("512Mi", FIXED_CLASS);
+
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
   private final KubernetesClient client;
@@ -74,7 +82,13 @@ final class KubernetesModel {
   /** The names of the pods whose containers have ended. Their back-off outlasts a test. */
   final Set<String> crashed = new HashSet<>();
 
-  private final Set<String> heldBack = new HashSet<>();
+  /** The last lines of the agents that delay the start of their brokers, by pod. */
+  private final Map<String, String> heldBack = new HashMap<>();
+
+  /** The classes whose new claims get no volume. Their pods are never scheduled. */
+  final Set<String> failingClasses = new HashSet<>();
+
+  final TrialModel trials;
   private final Map<String, Integer> containerRestarts = new HashMap<>();
 
   /** The action after each write of the brokers' files. */
@@ -94,12 +108,13 @@ final class KubernetesModel {
     this.client = client;
     this.namespace = namespace;
     this.kafka = kafka;
+    this.trials = new TrialModel(client);
   }
 
   /** A port of a pod. */
   record PodPort(String pod, int port) {}
 
-  /** Creates the Kubernetes nodes and the StorageClass that all simulations share. */
+  /** Creates the Kubernetes nodes and the StorageClasses that all simulations share. */
   static void createNodes(KubernetesClient client) {
     StorageClass expandable =
         new StorageClassBuilder()
@@ -110,6 +125,15 @@ final class KubernetesModel {
             .withAllowVolumeExpansion()
             .build();
     client.resource(expandable).createOr(existing -> expandable);
+    StorageClass fixed =
+        expandable
+            .edit()
+            .withNewMetadata()
+            .withName(FIXED_CLASS)
+            .endMetadata()
+            .withAllowVolumeExpansion(false)
+            .build();
+    client.resource(fixed).createOr(existing -> fixed);
     for (int number = 1; number <= NODES; number++) {
       Node node =
           new NodeBuilder()
@@ -148,6 +172,9 @@ final class KubernetesModel {
         observe(Pod.class, name, pods);
         if (!pods.containsKey(name) || pods.get(name).isMarkedForDeletion()) {
           stop(name);
+        } else if (StoppedContainer.isIn(pods.get(name))) {
+          stop(name);
+          report(name, false);
         }
       }
       case "configmaps" -> {
@@ -166,6 +193,7 @@ final class KubernetesModel {
     } else {
       known.compute(name, (same, former) -> all.withName(name).get());
     }
+    trials.takeFrom(known);
   }
 
   private void stop(String pod) {
@@ -204,10 +232,7 @@ final class KubernetesModel {
 
   /** Returns the log of a pod whose server doesn't start. */
   Optional<String> log(String pod) {
-    return heldBack.contains(pod)
-        ? Optional.of(
-            "WARN This broker has a new volume, and waits: it may be the last replica in sync")
-        : Optional.ofNullable(starting.get(pod));
+    return Optional.ofNullable(heldBack.getOrDefault(pod, starting.get(pod)));
   }
 
   private boolean crashServers() {
@@ -222,10 +247,11 @@ final class KubernetesModel {
         claims.values().stream()
             .filter(
                 claim ->
-                    !claim
-                        .getStatus()
-                        .getCapacity()
-                        .equals(claim.getSpec().getResources().getRequests()))
+                    !failingClasses.contains(claim.getSpec().getStorageClassName())
+                        && !claim
+                            .getStatus()
+                            .getCapacity()
+                            .equals(claim.getSpec().getResources().getRequests()))
             .toList();
     for (PersistentVolumeClaim claim : small) {
       claims.put(name(claim), bind(claim));
@@ -238,6 +264,7 @@ final class KubernetesModel {
   boolean step() {
     return List.of(
             assignAddresses(),
+            trials.step(),
             growsVolumes && growVolumes(),
             reportStatus(),
             startServers(),
@@ -331,7 +358,13 @@ final class KubernetesModel {
             .build();
     for (PersistentVolumeClaim template : set.getSpec().getVolumeClaimTemplates()) {
       String claim = name(template) + "-" + name;
-      claims.computeIfAbsent(claim, missing -> createClaim(template, claim));
+      if (claims
+          .computeIfAbsent(claim, missing -> createClaim(template, claim))
+          .getStatus()
+          .getCapacity()
+          .isEmpty()) {
+        pod.getSpec().setNodeName(null);
+      }
       pod.getSpec()
           .getVolumes()
           .add(
@@ -358,7 +391,10 @@ final class KubernetesModel {
                 Objects.requireNonNullElse(template.getSpec().getStorageClassName(), STORAGE_CLASS))
             .endSpec()
             .build();
-    return bind(client.resource(claim).create());
+    PersistentVolumeClaim created = client.resource(claim).create();
+    return failingClasses.contains(created.getSpec().getStorageClassName())
+        ? created
+        : bind(created);
   }
 
   private PersistentVolumeClaim bind(PersistentVolumeClaim claim) {
@@ -415,6 +451,7 @@ final class KubernetesModel {
     for (PersistentVolumeClaim claim : unused) {
       removeFinalizers(claim);
       claims.remove(name(claim));
+      full.removeIf(name(claim)::endsWith);
       kafka.loseVolume(name(claim).replaceFirst("^data-", ""));
       if (claims.isEmpty() && kafka.running.isEmpty()) {
         kafka.loseMetadata();
@@ -447,6 +484,8 @@ final class KubernetesModel {
     for (Pod pod : List.copyOf(pods.values())) {
       if (!kafka.running.containsKey(name(pod))
           && !pod.isMarkedForDeletion()
+          && pod.getSpec().getNodeName() != null
+          && !StoppedContainer.isIn(pod)
           && !pending.contains(name(pod))
           && !crashed.contains(name(pod))
           && !starting.containsKey(name(pod))
@@ -458,8 +497,10 @@ final class KubernetesModel {
                 image.substring(image.lastIndexOf(':') + 1),
                 read.computeIfAbsent(name(pod).replaceFirst("\\d+$", ""), first -> files(pod)),
                 () -> files(pod));
-        if (kafka.isHeldBack(process)) {
-          if (heldBack.add(process.pod)) {
+        Optional<String> wait =
+            process.isConfigured() ? kafka.waitingLine(process) : Optional.empty();
+        if (wait.isPresent()) {
+          if (heldBack.put(process.pod, wait.get()) == null) {
             report(process.pod, false);
           }
         } else if (process.isConfigured()) {
@@ -533,7 +574,7 @@ final class KubernetesModel {
                 pod.getSpec().getContainers().get(0).getName(),
                 isReady,
                 containerRestarts.getOrDefault(name, 0),
-                crashed.contains(name)
+                crashed.contains(name) || StoppedContainer.isIn(pod)
                     ? "{\"waiting\":{\"reason\":\"CrashLoopBackOff\"}}"
                     : "{\"running\":{}}");
     pods.put(name, client.resource(pod).subresource("status").patch(MERGE, status));

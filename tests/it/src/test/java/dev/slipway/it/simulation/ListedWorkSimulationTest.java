@@ -16,6 +16,7 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
 import java.util.List;
 import java.util.Map;
@@ -146,17 +147,15 @@ class ListedWorkSimulationTest {
   }
 
   @Test
-  void listsGrowthThatDeploymentRefuses() {
+  void listsGrowthThatNeedsMove() {
     target.deploy(withVolumes("1Gi", "standard")).close();
     ClusterSpec larger = withVolumes("2Gi", "standard");
     Caller caller = new Caller(simulation);
 
-    assertThat(target.diff(larger).changes())
-        .filteredOn(change -> change.action() == Action.REFUSE)
-        .singleElement()
-        .satisfies(
-            refusal ->
-                assertThat(refusal.why()).contains("data-shop-broker-2", "allowVolumeExpansion"));
+    assertThat(target.diff(larger).steps())
+        .extracting(Step::kind)
+        .contains(Step.Kind.MOVE_VOLUMES)
+        .doesNotContain(Step.Kind.VOLUMES);
     assertThatThrownBy(() -> caller.target.deploy(larger))
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE));
     assertThat(caller.writes).isEmpty();

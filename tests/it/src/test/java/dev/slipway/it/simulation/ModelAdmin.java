@@ -22,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AddRaftVoterResult;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterClientQuotasResult;
@@ -59,6 +60,7 @@ import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTopicsResult;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -67,6 +69,7 @@ import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.clients.admin.RemoveRaftVoterResult;
+import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -244,7 +247,7 @@ final class ModelAdmin {
       case "describeLogDirs" ->
           create(
               DescribeLogDirsResult.class,
-              each(ModelAdmin.<Collection<Integer>>as(arguments[0]), id -> Map.of()));
+              each(ModelAdmin.<Collection<Integer>>as(arguments[0]), this::logDirs));
       case "unregisterBroker" ->
           result(UnregisterBrokerResult.class, () -> unregister(as(arguments[0])));
       case "describeFeatures" -> result(DescribeFeaturesResult.class, this::features);
@@ -772,5 +775,21 @@ final class ModelAdmin {
       }
     }
     throw new AssertionError(type + " has no constructor with " + arguments.length + " parameters");
+  }
+
+  private Map<String, LogDirDescription> logDirs(int broker) {
+    Map<TopicPartition, ReplicaInfo> replicas = new HashMap<>();
+    kafka.sizes.forEach(
+        (topic, bytes) -> {
+          List<TopicModel.Partition> partitions =
+              kafka.topics.getOrDefault(topic, new TopicModel()).partitions;
+          IntStream.range(0, partitions.size())
+              .filter(number -> partitions.get(number).replicas.contains(broker))
+              .forEach(
+                  number ->
+                      replicas.put(
+                          new TopicPartition(topic, number), new ReplicaInfo(bytes, 0, false)));
+        });
+    return Map.of("/data", new LogDirDescription(null, replicas));
   }
 }

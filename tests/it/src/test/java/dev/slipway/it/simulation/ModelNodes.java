@@ -37,7 +37,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.acl.AclBinding;
@@ -226,22 +226,23 @@ record ModelNodes(Simulation simulation, Caller caller, KafkaAdmission admission
   }
 
   @Override
-  public Map<PartitionReplicas, LogEnd> logEnds(int broker, List<PartitionReplicas> partitions)
+  public void readLogEnds(
+      int broker, List<PartitionReplicas> partitions, BiConsumer<PartitionReplicas, LogEnd> ends)
       throws IOException {
-    return simulation.read(
+    simulation.read(
         () -> {
           int id = broker(broker).id();
-          return partitions.stream()
-              .collect(
-                  Collectors.toMap(
-                      one -> one,
-                      one ->
-                          new LogEnd(
-                              0,
-                              Objects.requireNonNull(kafka().topics.get(one.topic()))
-                                  .partitions
-                                  .get(one.partition())
-                                  .endOffset(id))));
+          for (PartitionReplicas one : partitions) {
+            ends.accept(
+                one,
+                new LogEnd(
+                    0,
+                    Objects.requireNonNull(kafka().topics.get(one.topic()))
+                        .partitions
+                        .get(one.partition())
+                        .endOffset(id)));
+          }
+          return true;
         });
   }
 

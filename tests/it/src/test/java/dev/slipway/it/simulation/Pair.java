@@ -10,6 +10,8 @@ import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
@@ -80,7 +82,13 @@ enum Pair {
   LARGER_VOLUMES(
       spec -> spec,
       spec -> cluster(spec).kafka(kafka -> kafka.storage(persistent("2Gi"))).build(),
-      Layout.COMBINED);
+      Layout.COMBINED),
+  OTHER_VOLUMES(
+      spec -> stored(spec, persistent("1Gi", KubernetesModel.STORAGE_CLASS)),
+      spec -> stored(spec, KubernetesModel.OTHER_STORAGE),
+      Layout.COMBINED,
+      Layout.ZOOKEEPER,
+      Layout.DEDICATED);
 
   @SuppressWarnings("ImmutableEnumChecker")
   final UnaryOperator<ClusterSpec> before;
@@ -226,6 +234,17 @@ enum Pair {
 
   boolean addsLoadBalancers() {
     return this == TO_LOAD_BALANCERS || this == SECURED_TO_LOAD_BALANCERS;
+  }
+
+  /** Returns a specification in which all nodes have some storage. */
+  static ClusterSpec stored(ClusterSpec spec, StorageSpec storage) {
+    ClusterSpec.Builder copy = spec.toBuilder().kafka(kafka -> kafka.storage(storage));
+    if (spec.quorum() instanceof ZooKeeperSpec) {
+      copy.zookeeper(zookeeper -> zookeeper.storage(storage));
+    } else if (spec.quorum() instanceof KraftSpec) {
+      copy.kraft(kraft -> kraft.storage(storage));
+    }
+    return copy.build();
   }
 
   private static ClusterSpec brokers(ClusterSpec spec, int brokers) {

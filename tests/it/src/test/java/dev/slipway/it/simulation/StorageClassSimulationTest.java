@@ -44,13 +44,14 @@ class StorageClassSimulationTest {
   void replacesOnlyStatefulSetToNameClassOfClaims() {
     target.deploy(unnamed).close();
     // The default class of the API server isn't the one that the claims have.
-    assertThatThrownBy(() -> target.diff(withClass("standard")))
-        .hasMessageContaining("The existing claims have the class expandable.");
+    assertThatThrownBy(() -> target.deploy(withClass("standard")))
+        .hasMessageContaining("from 1Gi of class expandable to 1Gi of class standard");
 
     assertThat(deployReviewed(named, KubernetesModel.STORAGE_CLASS).toString())
         .containsPattern("~ StatefulSet .*/shop-broker: .*storageClassName .none. → expandable");
 
-    assertThatThrownBy(() -> target.diff(unnamed)).hasMessageContaining("storage can't change");
+    assertThatThrownBy(() -> target.deploy(unnamed))
+        .hasMessageContaining("to 1Gi of the default class");
   }
 
   @Test

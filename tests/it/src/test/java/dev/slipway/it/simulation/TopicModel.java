@@ -29,6 +29,9 @@ final class TopicModel {
     /** The records on the volume of each broker. */
     final Map<Integer, List<StoredRecord>> logs = new TreeMap<>();
 
+    /** The end offset of the log of each broker, which the retention doesn't change. */
+    final Map<Integer, Long> ends = new TreeMap<>();
+
     /** The offset of the next record. */
     long nextOffset;
 
@@ -36,7 +39,19 @@ final class TopicModel {
     StoredRecord append(long timestamp, String key, String value) {
       StoredRecord record = new StoredRecord(nextOffset++, timestamp, key, value);
       inSync.forEach(broker -> log(broker).add(record));
+      inSync.forEach(broker -> ends.put(broker, nextOffset));
       return record;
+    }
+
+    /** Removes the records of a broker from an offset on. */
+    void truncate(int broker, long offset) {
+      ends.computeIfPresent(broker, (same, end) -> offset > 0 ? offset : null);
+      if (offset > 0) {
+        log(broker).removeIf(record -> record.offset() >= offset);
+      } else {
+        logs.remove(broker);
+        left.removeIf(id -> id == broker);
+      }
     }
 
     List<StoredRecord> log(int broker) {
@@ -77,6 +92,7 @@ final class TopicModel {
       replicas.addAll(0, brokers);
       inSync.retainAll(replicas);
       logs.keySet().retainAll(replicas);
+      ends.keySet().retainAll(replicas);
     }
 
     List<Integer> removing() {
@@ -102,6 +118,7 @@ final class TopicModel {
         for (int follower : replicas) {
           if (brokers.contains(follower) && inSync.add(follower)) {
             logs.put(follower, new ArrayList<>(records()));
+            ends.put(follower, ends.getOrDefault(leader, 0L));
             changes = true;
           }
         }
@@ -110,6 +127,7 @@ final class TopicModel {
         replicas.retainAll(target);
         inSync.retainAll(target);
         logs.keySet().retainAll(target);
+        ends.keySet().retainAll(target);
         target.clear();
         adding.clear();
         leader = inSync.contains(leader) ? leader : replicas.get(0);

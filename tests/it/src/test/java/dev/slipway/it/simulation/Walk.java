@@ -144,6 +144,11 @@ final class Walk {
   }
 
   private void check() {
+    kafka.harmfulStarts.forEach(
+        pod ->
+            simulation.require(
+                false, pod + " starts, although a running replica has later records"));
+    kafka.harmfulStarts.clear();
     records.check(isByHand);
     access.check();
     irreversible.check(isByHand);

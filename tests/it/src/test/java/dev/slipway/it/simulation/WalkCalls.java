@@ -5,6 +5,7 @@ import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.DataSize;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.problem.ProvisioningException;
@@ -15,6 +16,7 @@ import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,6 +42,13 @@ final class WalkCalls {
   private final Simulation simulation;
   private ClusterSpec stored;
   private boolean hasEndedEarly;
+
+  /**
+   * The storage of the brokers to which callers have agreed to move, in calls that may be
+   * unfinished.
+   */
+  private final Set<StorageSpec> agreedStorage = new HashSet<>();
+
   private Optional<Failure> lastFailure = Optional.empty();
 
   WalkCalls(Walk walk, ClusterSpec spec) {
@@ -159,6 +168,9 @@ final class WalkCalls {
                       setting.topic().isEmpty()
                           ? "log\\." + setting.name().replace(".ms", "")
                           : setting.topic() + " " + setting.name()));
+          if (hasRead.test("volumes are deleted, and the data has one copy fewer")) {
+            walk.tell(() -> agreedStorage.add(spec.kafka().storage()));
+          }
           walk.tell(
               () ->
                   walk.access.accept(
@@ -230,13 +242,22 @@ final class WalkCalls {
           if (spec.security().isEmpty()) {
             walk.access.endSecurity();
           }
+          if (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
+              && !spec.kafka().storage().equals(stored.kafka().storage())) {
+            agreedStorage.add(spec.kafka().storage());
+          }
           walk.irreversible.requestDeletion(
               name ->
-                  (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
+                  isMoving(name)
+                      || (call.options().contains(Option.DELETE_EMPTIED_VOLUMES)
                           && name.equals("volume data-shop-broker-" + spec.kafka().brokers()))
                       || (spec.quorum() instanceof ZooKeeperSpec
                           && name.startsWith("volume data-shop-controller-")));
         });
+  }
+
+  private boolean isMoving(String name) {
+    return !agreedStorage.isEmpty() && name.startsWith("volume data-shop-broker-");
   }
 
   /**
@@ -332,7 +353,10 @@ final class WalkCalls {
         () -> {
           walk.records.end(stored, failure.isEmpty());
           walk.access.end();
-          walk.irreversible.requestDeletion(name -> false);
+          if (failure.isEmpty() && call.isDeployment()) {
+            agreedStorage.clear();
+          }
+          walk.irreversible.requestDeletion(this::isMoving);
         });
     return failure.isEmpty();
   }

@@ -9,6 +9,7 @@ import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.version.StoredSettings;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaAdmission;
+import dev.slipway.core.internal.write.PartitionSync;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
@@ -81,6 +82,11 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   @Override
   public StoredSettings storedSettings() {
     return new StoredSettingsReader(kafka).read();
+  }
+
+  @Override
+  public List<PartitionSync> partitionsInSync(boolean withSizes) {
+    return new RestartCheck(kafka).partitions(withSizes);
   }
 
   private KafkaRequests within(Duration timeout) {

@@ -1,15 +1,19 @@
 package dev.slipway.verify.internal.admin;
 
+import dev.slipway.core.internal.write.PartitionSync;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.verify.internal.request.KafkaRequests;
 import dev.slipway.verify.internal.request.TopicReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 
 /** Reads the state of the other brokers before a restart, and passes it to {@link RestartRisks}. */
 record RestartCheck(KafkaRequests kafka) {
@@ -33,5 +37,26 @@ record RestartCheck(KafkaRequests kafka) {
     Map<String, Integer> minimums =
         new TopicReader(kafka).minimums(topics.stream().map(TopicDescription::name).toList());
     return RestartRisks.whyNot(broker, topics, minimums);
+  }
+
+  /** Reads all partitions. A topic whose minimum is unknown needs all its replicas. */
+  List<PartitionSync> partitions(boolean withSizes) {
+    TopicReader reader = new TopicReader(kafka);
+    Map<TopicPartition, Long> sizes =
+        withSizes ? kafka.replicaSizes(TopicReader.ids(kafka.brokers())) : Map.of();
+    Set<String> names = reader.names();
+    Map<String, Integer> minimums = reader.minimums(names);
+    return TopicReader.partitions(reader.existing(names)).entrySet().stream()
+        .map(
+            one ->
+                new PartitionSync(
+                    new PartitionReplicas(
+                        one.getKey().topic(),
+                        one.getKey().partition(),
+                        TopicReader.ids(one.getValue().replicas()),
+                        sizes.getOrDefault(one.getKey(), 0L)),
+                    Set.copyOf(TopicReader.ids(one.getValue().isr())),
+                    minimums.getOrDefault(one.getKey().topic(), Integer.MAX_VALUE)))
+        .toList();
   }
 }

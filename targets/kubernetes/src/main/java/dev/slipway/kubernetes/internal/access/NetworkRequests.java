@@ -1,8 +1,8 @@
 package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.internal.probe.BrokerSecurity;
+import dev.slipway.core.internal.protocol.KafkaProtocolClient;
 import dev.slipway.core.internal.protocol.LogEnd;
-import dev.slipway.core.internal.protocol.LogEndClient;
 import dev.slipway.core.internal.restore.ClientSource;
 import dev.slipway.core.internal.topic.TopicSettingsLog;
 import dev.slipway.core.migration.MetadataInventory;
@@ -22,6 +22,7 @@ import dev.slipway.core.probe.FourLetterWord;
 import dev.slipway.core.probe.ServerStatus;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.internal.agent.ReplicaLogClient;
 import dev.slipway.kubernetes.internal.forward.PlainForwarder;
 import dev.slipway.kubernetes.internal.forward.PodPort;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
@@ -31,8 +32,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Sends the requests to nodes over the connections of an access. */
 record NetworkRequests(TargetContext target, KubernetesAccess access) implements NodeRequests {
@@ -109,17 +113,28 @@ record NetworkRequests(TargetContext target, KubernetesAccess access) implements
   }
 
   @Override
-  public Map<PartitionReplicas, LogEnd> logEnds(int broker, List<PartitionReplicas> partitions)
+  public void readLogEnds(
+      int broker, List<PartitionReplicas> partitions, BiConsumer<PartitionReplicas, LogEnd> ends)
       throws IOException {
     ListenerPlan listener = access.plan().interBrokerListener();
-    Endpoint address = access.broker(broker, listener);
-    ListenerSecurity security = access.as(MutualTls.ADMIN, listener);
-    Duration timeout = Duration.ofSeconds(30);
-    return LogEndClient.read(
-        address,
-        security,
-        BrokerQuestion.endOffsets(address, security, partitions, timeout),
-        timeout);
+    Map<String, PartitionReplicas> named =
+        partitions.stream()
+            .collect(Collectors.toMap(PartitionReplicas::name, partition -> partition));
+    try (KafkaProtocolClient client =
+        KafkaProtocolClient.open(
+            access.broker(broker, listener),
+            access.as(MutualTls.ADMIN, listener),
+            Duration.ofSeconds(30))) {
+      new ReplicaLogClient(
+              (key, version, body) ->
+                  client.request(key, version, out -> out.write(body)).readAllBytes())
+          .readEnds(
+              named.keySet(),
+              (name, end) ->
+                  ends.accept(
+                      Objects.requireNonNull(named.get(name)),
+                      new LogEnd(end.epoch(), end.offset())));
+    }
   }
 
   @Override

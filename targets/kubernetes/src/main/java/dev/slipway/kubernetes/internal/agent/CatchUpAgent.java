@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -44,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * starts after a complete outage. Nor do replicas that a reassignment adds.
  */
 public final class CatchUpAgent {
+  static final String CLIENT_ID = "slipway-catch-up";
+
   private static final String MAIN = "kafka.Kafka ";
   private static final int TOPICS_IN_REQUEST = 500;
   private static final long SHORTEST_PAUSE_MILLIS = 100;
@@ -173,7 +176,19 @@ public final class CatchUpAgent {
   }
 
   int id() {
-    return Integer.parseInt(settings.getOrDefault("node.id", setting("broker.id")));
+    return id(settings);
+  }
+
+  static int id(Map<String, String> settings) {
+    return Integer.parseInt(
+        settings.getOrDefault("node.id", settings.getOrDefault("broker.id", "")));
+  }
+
+  /** Returns the port of this node's controller; empty if the node is only a broker. */
+  OptionalInt controllerPort() {
+    return setting("process.roles").contains("controller")
+        ? OptionalInt.of(port(setting("controller.listener.names").split(",", -1)[0]))
+        : OptionalInt.empty();
   }
 
   String setting(String key) {
@@ -212,10 +227,7 @@ public final class CatchUpAgent {
     // Kafka's metrics are in JMX before it opens this port. In a combined node, the broker adds
     // them.
     int port =
-        port(
-            isBroker()
-                ? setting("inter.broker.listener.name")
-                : setting("controller.listener.names").split(",", -1)[0]);
+        isBroker() ? port(setting("inter.broker.listener.name")) : controllerPort().orElseThrow();
     for (boolean hasStarted = false; Files.exists(marker); ) {
       try {
         Object state =
@@ -259,7 +271,7 @@ public final class CatchUpAgent {
           setting(prefix + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config"));
     }
     client.put("bootstrap.servers", bootstrap);
-    client.put("client.id", "slipway-catch-up");
+    client.put("client.id", CLIENT_ID);
     // The name of a pod may still resolve to its former address.
     client.put("socket.connection.setup.timeout.ms", "1000");
     return client;
@@ -306,8 +318,14 @@ public final class CatchUpAgent {
   /** Describes all topics. */
   static List<TopicDescription> topics(Admin admin)
       throws ExecutionException, InterruptedException {
-    List<String> names =
-        new ArrayList<>(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get());
+    return topics(
+        admin, admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get());
+  }
+
+  /** Describes those of some topics that exist. */
+  static List<TopicDescription> topics(Admin admin, Collection<String> topics)
+      throws ExecutionException, InterruptedException {
+    List<String> names = new ArrayList<>(topics);
     List<TopicDescription> found = new ArrayList<>();
     for (int first = 0; first < names.size(); first += TOPICS_IN_REQUEST) {
       for (KafkaFuture<TopicDescription> topic :
@@ -329,7 +347,7 @@ public final class CatchUpAgent {
   }
 
   /** Returns those partitions of some topics that pass a test. */
-  static Set<TopicPartition> partitions(
+  private static Set<TopicPartition> partitions(
       Collection<TopicDescription> topics, Predicate<TopicPartitionInfo> which) {
     Set<TopicPartition> found = new HashSet<>();
     for (TopicDescription topic : topics) {

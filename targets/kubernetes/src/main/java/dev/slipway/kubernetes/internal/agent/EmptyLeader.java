@@ -3,7 +3,7 @@ package dev.slipway.kubernetes.internal.agent;
 import java.util.Collection;
 
 /** Decides whether Kafka could make a broker with an empty volume the leader of a partition. */
-public final class EmptyLeader {
+final class EmptyLeader {
 
   private EmptyLeader() {}
 
@@ -15,7 +15,7 @@ public final class EmptyLeader {
    *     they are unknown. A broker without data is not eligible.
    * @param allowsUnclean whether the topic has {@code unclean.leader.election.enable}
    */
-  public static boolean isPossible(
+  static boolean isPossible(
       int broker,
       int leader,
       Collection<Integer> replicas,

@@ -1,154 +1,128 @@
 package dev.slipway.kubernetes.internal.agent;
 
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.regex.Pattern;
 
-/**
- * Reads the files of a broker that doesn't run yet.
- *
- * @see <a href="https://kafka.apache.org/39/documentation.html#recordbatch">Kafka: record batch</a>
- */
-final class LocalLogs {
-  /** The bytes of a batch before those that its length counts. */
-  private static final int OFFSET_AND_LENGTH = 12;
+/** Reads the files of a broker that doesn't run yet. */
+final class LocalLogs implements BrokerVolume {
 
-  private static final int MAGIC_POSITION = 16;
+  /** The file that exists while the volume is known to be outdated. Kafka ignores it. */
+  private static final String OUTDATED = "slipway-outdated";
 
-  /** The first format whose batches begin with their first offset. Older ones have their last. */
-  private static final int MAGIC = 2;
+  private static final Pattern PARTITION = Pattern.compile("(?!__cluster_metadata-).+-\\d+");
+  private static final String SEGMENT = ".log";
 
-  private static final int LAST_DELTA_POSITION = 23;
-  private static final int INDEX_ENTRY = 8;
-
-  private final List<Path> folders;
+  private final List<File> folders = new ArrayList<>();
+  private final SegmentReader segments = new SegmentReader();
 
   /** Creates a reader of the folders in a value of {@code log.dirs}. */
   LocalLogs(String logDirs) {
-    this.folders =
-        Stream.of(logDirs.split(",", -1))
-            .map(folder -> Path.of(folder.strip()))
-            .collect(Collectors.toList());
+    for (String folder : logDirs.split(",", -1)) {
+      folders.add(new File(folder.strip()));
+    }
   }
 
-  /** Returns the state by the files that Kafka creates at its start and at its shutdown. */
-  VolumeState state() {
-    if (find("recovery-point-offset-checkpoint").isEmpty()) {
+  @Override
+  public VolumeState state() throws IOException {
+    // Removing the checkpoint files is a usual repair.
+    if (find("recovery-point-offset-checkpoint").isEmpty() && partitions().isEmpty()) {
       return VolumeState.EMPTY;
+    }
+    if (find(OUTDATED).isPresent()) {
+      return VolumeState.OUTDATED;
     }
     return find(".kafka_cleanshutdown").isEmpty()
         ? VolumeState.NOT_SHUT_DOWN
         : VolumeState.SHUT_DOWN;
   }
 
-  private Optional<Path> find(String name) {
-    return folders.stream().map(folder -> folder.resolve(name)).filter(Files::exists).findFirst();
-  }
-
-  /** Checks whether the volume has the log of any topic. */
-  boolean hasPartitions() throws IOException {
-    for (Path folder : folders) {
-      if (last(folder, "(?!__cluster_metadata-).+-\\d+").isPresent()) {
-        return true;
+  private Optional<File> find(String name) {
+    for (File folder : folders) {
+      File file = new File(folder, name);
+      if (file.exists()) {
+        return Optional.of(file);
       }
     }
-    return false;
+    return Optional.empty();
   }
 
-  private static Optional<Path> last(Path folder, String names) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> file.getFileName().toString().matches(names))
-          .max(Comparator.naturalOrder());
-    }
-  }
-
-  /**
-   * Returns the end of a partition; offset 0 if its log is missing, or is that of an earlier topic.
-   *
-   * @param topicId the present id of the topic; empty if it has none
-   */
-  LogPosition end(String partition, Optional<String> topicId) throws IOException {
-    Optional<Path> folder = find(partition);
-    Optional<Path> segment =
-        folder.isEmpty() || isOfOtherTopic(folder.get(), topicId)
-            ? Optional.empty()
-            : last(folder.get(), "\\d{20}\\.log");
-    return segment.isPresent() ? end(segment.get()) : new LogPosition(LogPosition.NO_EPOCH, 0);
-  }
-
-  private static boolean isOfOtherTopic(Path folder, Optional<String> topicId) throws IOException {
-    Path file = folder.resolve("partition.metadata");
-    return topicId.isPresent()
-        && Files.exists(file)
-        && Files.readAllLines(file).stream()
-            .anyMatch(line -> line.startsWith("topic_id: ") && !line.endsWith(topicId.get()));
-  }
-
-  /** Reads the headers of the last batches. A crash can leave an incomplete batch, or zeros. */
-  private static LogPosition end(Path segment) throws IOException {
-    String base = segment.getFileName().toString().replace(".log", "");
-    try (RandomAccessFile log = new RandomAccessFile(segment.toFile(), "r")) {
-      Optional<LogPosition> indexed =
-          end(log, lastPosition(segment.resolveSibling(base + ".index")));
-      return (indexed.isPresent() ? indexed : end(log, 0))
-          .orElse(new LogPosition(LogPosition.NO_EPOCH, Long.parseLong(base)));
-    }
-  }
-
-  private static Optional<LogPosition> end(RandomAccessFile log, long from) throws IOException {
-    Optional<LogPosition> end = Optional.empty();
-    long position = from;
-    while (position + MAGIC_POSITION < log.length()) {
-      log.seek(position);
-      long offset = log.readLong();
-      int length = log.readInt();
-      long next = position + OFFSET_AND_LENGTH + length;
-      if (length <= 0 || next > log.length()) {
-        break;
-      }
-      int epoch = log.readInt();
-      boolean isBatch = log.readByte() >= MAGIC;
-      log.seek(position + LAST_DELTA_POSITION);
-      end =
-          Optional.of(
-              isBatch
-                  ? new LogPosition(epoch, offset + log.readInt() + 1)
-                  : new LogPosition(LogPosition.NO_EPOCH, offset + 1));
-      position = next;
-    }
-    return end;
-  }
-
-  /**
-   * Returns the position of the last indexed batch. The index of an open segment ends with zeros.
-   */
-  static int lastPosition(Path index) throws IOException {
-    if (!Files.exists(index)) {
-      return 0;
-    }
-    try (RandomAccessFile entries = new RandomAccessFile(index.toFile(), "r")) {
-      int last = 0;
-      long low = 0;
-      long high = entries.length() / INDEX_ENTRY;
-      while (low < high) {
-        long middle = (low + high) / 2;
-        entries.seek(middle * INDEX_ENTRY + Integer.BYTES);
-        int position = entries.readInt();
-        if (position > 0) {
-          last = position;
-          low = middle + 1;
-        } else {
-          high = middle;
+  @Override
+  public Set<String> partitions() throws IOException {
+    Set<String> partitions = new HashSet<>();
+    for (File folder : folders) {
+      for (String name : folder.exists() ? list(folder) : new String[0]) {
+        if (PARTITION.matcher(name).matches()) {
+          partitions.add(name);
         }
       }
-      return last;
+    }
+    return partitions;
+  }
+
+  private static String[] list(File folder) throws IOException {
+    String[] names = folder.list();
+    if (names == null) {
+      throw new IOException("the folder " + folder + " can't be listed");
+    }
+    return names;
+  }
+
+  @Override
+  public LogPosition end(String partition, Optional<String> topicId) throws IOException {
+    Optional<File> folder = find(partition);
+    String last = "";
+    if (folder.isPresent() && !isOfOtherTopic(folder.get(), topicId)) {
+      for (String name : list(folder.get())) {
+        if (name.endsWith(SEGMENT) && name.compareTo(last) > 0) {
+          last = name;
+        }
+      }
+    }
+    if (last.isEmpty()) {
+      return new LogPosition(LogPosition.NO_EPOCH, 0);
+    }
+    String base = last.substring(0, last.length() - SEGMENT.length());
+    return segments
+        .end(new File(folder.get(), last), new File(folder.get(), base + ".index"))
+        .orElse(new LogPosition(LogPosition.NO_EPOCH, Long.parseLong(base)));
+  }
+
+  private static boolean isOfOtherTopic(File folder, Optional<String> topicId) throws IOException {
+    File file = new File(folder, "partition.metadata");
+    if (topicId.isEmpty() || !file.exists()) {
+      return false;
+    }
+    try (InputStream in = new FileInputStream(file)) {
+      String text = new String(in.readNBytes(1_024), StandardCharsets.ISO_8859_1);
+      return text.contains("topic_id: ") && !text.contains("topic_id: " + topicId.get());
+    }
+  }
+
+  @Override
+  public void markOutdated() throws IOException {
+    Files.writeString(
+        new File(folders.get(0), OUTDATED).toPath(),
+        "Other replicas have had committed records that this volume lacks.\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.SYNC);
+  }
+
+  /** Removes that mark, since the broker starts and copies what it lacks. */
+  void unmark() throws IOException {
+    for (File folder : folders) {
+      Files.deleteIfExists(new File(folder, OUTDATED).toPath());
     }
   }
 }

@@ -1,16 +1,24 @@
 package dev.slipway.kubernetes.internal.agent;
 
 /** The position after a record. As in KIP-966, its leader epoch counts before its offset. */
-final class LogPosition {
+public final class LogPosition {
   /** The epoch of a position without a record before it, or in a format without epochs. */
-  static final int NO_EPOCH = -1;
+  public static final int NO_EPOCH = -1;
 
   private final int epoch;
   private final long offset;
 
-  LogPosition(int epoch, long offset) {
+  public LogPosition(int epoch, long offset) {
     this.epoch = epoch;
     this.offset = offset;
+  }
+
+  public int epoch() {
+    return epoch;
+  }
+
+  public long offset() {
+    return offset;
   }
 
   /** Checks whether a log that ends here lacks the record before another position. */

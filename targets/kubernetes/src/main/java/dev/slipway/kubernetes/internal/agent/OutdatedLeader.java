@@ -1,9 +1,11 @@
 package dev.slipway.kubernetes.internal.agent;
 
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Compares the logs of a broker that Kafka would elect with those of the other replicas. A replica
@@ -11,12 +13,14 @@ import java.util.TreeSet;
  * since a former leader can have records that were never replicated.
  */
 final class OutdatedLeader {
-  private final Set<String> lacking = new TreeSet<>();
-  private final Set<String> unknown = new TreeSet<>();
-  private final int broker;
 
-  OutdatedLeader(int broker) {
-    this.broker = broker;
+  private final Set<String> lacking = new HashSet<>();
+  private final Map<String, Set<Integer>> unread = new HashMap<>();
+  private final Map<String, LogPosition> ends;
+
+  /** Creates the comparison of the logs that have these ends on this volume. */
+  OutdatedLeader(Map<String, LogPosition> ends) {
+    this.ends = ends;
   }
 
   /**
@@ -30,30 +34,28 @@ final class OutdatedLeader {
   }
 
   /**
-   * Compares one partition.
+   * Compares the replicas of another broker.
    *
-   * @param end the end of its log on this volume
-   * @param watermarks the high watermarks of those other replicas that have responded
+   * @param watermarks the high watermarks that it has returned
    */
-  void compare(
-      String partition,
-      LogPosition end,
-      Collection<Integer> replicas,
-      Map<Integer, LogPosition> watermarks) {
-    if (watermarks.values().stream().anyMatch(end::lacks)) {
-      lacking.add(partition);
-    } else if (replicas.stream().anyMatch(id -> id != broker && !watermarks.containsKey(id))) {
-      unknown.add(partition);
+  void compare(int other, Collection<String> partitions, Map<String, LogPosition> watermarks) {
+    for (String partition : partitions) {
+      LogPosition watermark = watermarks.get(partition);
+      if (watermark == null) {
+        unread.computeIfAbsent(partition, first -> new HashSet<>()).add(other);
+      } else if (Objects.requireNonNull(ends.get(partition)).lacks(watermark)) {
+        lacking.add(partition);
+      }
     }
   }
 
-  /** Returns the partitions of which another replica has committed records that this one lacks. */
-  Set<String> lacking() {
-    return lacking;
+  /** Checks whether another replica has committed records that this one lacks. */
+  boolean lacks(String partition) {
+    return lacking.contains(partition);
   }
 
-  /** Returns the further partitions that have a replica that hasn't responded. */
-  Set<String> unknown() {
-    return unknown;
+  /** Returns the other brokers whose replica of a partition couldn't be read. */
+  Set<Integer> unread(String partition) {
+    return unread.getOrDefault(partition, Set.of());
   }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
  * The state of the volume of a broker that has served before, as far as it is known before the
  * start.
  */
-enum VolumeState {
+public enum VolumeState {
   /** The volume has no data. */
   EMPTY("WARN", "a new volume"),
   /** The volume lacks records that another replica knows as committed. */
@@ -17,7 +17,7 @@ enum VolumeState {
   SHUT_DOWN("INFO", "a volume with a clean shutdown");
 
   /** The time in which other brokers start. After a crash of all, each waits for this long. */
-  private static final Duration MAX_WAIT_FOR_OTHERS = Duration.ofSeconds(30);
+  static final Duration MAX_WAIT_FOR_OTHERS = Duration.ofSeconds(30);
 
   private final String level;
   private final String text;
@@ -27,13 +27,17 @@ enum VolumeState {
     this.text = text;
   }
 
-  /** Checks whether the broker goes on waiting while its start may discard records. */
+  /** Checks whether the broker goes on waiting for other brokers that are down. */
   boolean waitsAfter(Duration waited) {
     return this == NOT_SHUT_DOWN ? waited.compareTo(MAX_WAIT_FOR_OTHERS) < 0 : this != SHUT_DOWN;
   }
 
   /** Returns a line of the log. Deployments read it, also those of other versions. */
   String line(String action) {
-    return level + " This broker has " + text + ", and " + action;
+    return line(level, action);
+  }
+
+  String line(String otherLevel, String action) {
+    return otherLevel + " This broker has " + text + ", and " + action;
   }
 }

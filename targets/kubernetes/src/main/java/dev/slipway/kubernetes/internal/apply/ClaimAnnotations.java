@@ -37,6 +37,9 @@ public record ClaimAnnotations(Map<PersistentVolumeClaim, Map<String, @Nullable 
                     former ->
                         former.getMetadata().getName().equals(template.getMetadata().getName()))
                 .forEach(former -> ofUser(former).keySet().forEach(key -> values.put(key, null)));
+            // An interrupted move may have left it in the template. On a claim, it belongs to
+            // Kubernetes.
+            values.remove(ClaimTemplates.SELECTED_NODE);
             values.putAll(ofUser(template));
             observed
                 .all(PersistentVolumeClaim.class)

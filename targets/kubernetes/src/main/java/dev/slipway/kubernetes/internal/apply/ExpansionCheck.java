@@ -35,6 +35,6 @@ final class ExpansionCheck {
         FailureCode.UNSUPPORTED_CHANGE,
         "Cluster '" + cluster + "': volumes can't be expanded",
         refused,
-        "set allowVolumeExpansion in the StorageClass, keep the present size, or restore a new backup into a second cluster with larger volumes");
+        "keep the present size, or set allowVolumeExpansion in the StorageClass. If the class can't expand, let the account list StorageClasses, or name another class: the nodes can then move to larger volumes");
   }
 }

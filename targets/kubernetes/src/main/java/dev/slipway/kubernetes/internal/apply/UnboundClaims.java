@@ -9,22 +9,30 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Finds the claims that other storage replaces, since they were never bound and hold no data. An
- * existing StatefulSet has to go with them, so it must have no other claims and no scheduled pod.
+ * existing StatefulSet has to go with them, so it must have no other claims and no scheduled pod,
+ * unless its nodes {@linkplain VolumeMoves move}.
  */
 public final class UnboundClaims {
 
   private UnboundClaims() {}
 
-  /** Returns the StatefulSets, pods and claims to delete, in this order for each StatefulSet. */
-  public static List<HasMetadata> replaced(Stream<StatefulSet> wanted, ExistingObjects observed) {
-    return wanted.flatMap(set -> replaced(set, observed).stream()).toList();
+  /**
+   * Returns the StatefulSets, pods and claims to delete, in this order for each StatefulSet.
+   *
+   * @param moves checks whether the nodes of a StatefulSet have begun to move to other volumes
+   */
+  public static List<HasMetadata> replaced(
+      Stream<StatefulSet> wanted, ExistingObjects observed, Predicate<StatefulSet> moves) {
+    return wanted.flatMap(set -> replaced(set, observed, moves.test(set)).stream()).toList();
   }
 
-  private static List<HasMetadata> replaced(StatefulSet wanted, ExistingObjects observed) {
+  private static List<HasMetadata> replaced(
+      StatefulSet wanted, ExistingObjects observed, boolean moves) {
     List<PersistentVolumeClaim> planned = VolumeExpansion.templates(wanted.getSpec());
     // Nodes without volumes would start empty beside the data of others.
     if (planned.isEmpty()
@@ -40,14 +48,21 @@ public final class UnboundClaims {
           observed);
     }
     List<PersistentVolumeClaim> templates = VolumeExpansion.templates(there.get().getSpec());
-    List<PersistentVolumeClaim> claims = claims(wanted, templates, observed);
+    List<PersistentVolumeClaim> claims =
+        claims(wanted, templates, observed).stream()
+            .filter(claim -> !moves || isUnused(claim, observed))
+            .toList();
     List<HasMetadata> objects = withPods(claims, observed);
     boolean isReplaced =
         !claims.isEmpty()
             && claims.stream().allMatch(claim -> isUnused(claim, observed))
             && !templates.stream().allMatch(template -> hasTemplate(template, planned))
             // A pod may use a claim that lacks the labels of the cluster.
-            && observed.all(Pod.class).filter(pod -> isOf(wanted, pod)).allMatch(objects::contains);
+            && (moves
+                || observed
+                    .all(Pod.class)
+                    .filter(pod -> isOf(wanted, pod))
+                    .allMatch(objects::contains));
     return isReplaced ? Stream.concat(there.stream(), objects.stream()).toList() : List.of();
   }
 

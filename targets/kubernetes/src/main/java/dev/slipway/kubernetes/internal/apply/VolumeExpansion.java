@@ -9,23 +9,19 @@ import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.observe.ClusterIds;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
-import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,10 +38,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The enlargement of volumes. The claim templates of a StatefulSet can't change. So the existing
- * claims are patched, and the StatefulSet is deleted and created again while its pods run. If its
- * templates already have the planned size, smaller claims stay as they are, since they were kept
- * from a former cluster.
+ * The enlargement of volumes. The existing claims are patched, and the StatefulSet gets other
+ * {@link ClaimTemplates}. If its templates already have the planned size, smaller claims stay as
+ * they are, since they were kept from a former cluster.
  *
  * @param claims the existing claims that have to be enlarged, with their new size
  * @param sets the existing StatefulSets whose claim templates have another size, class or
@@ -61,7 +56,8 @@ public record VolumeExpansion(
     List<PersistentVolumeClaim> growing) {
   private static final String STORAGE = "storage";
 
-  public static VolumeExpansion of(Stream<StatefulSet> wanted, ExistingObjects observed) {
+  public static VolumeExpansion of(
+      Stream<StatefulSet> wanted, ExistingObjects observed, VolumeMoves moves) {
     List<PersistentVolumeClaim> claims = new ArrayList<>();
     List<GrowingSet> sets = new ArrayList<>();
     List<PersistentVolumeClaim> growing = new ArrayList<>();
@@ -82,7 +78,8 @@ public record VolumeExpansion(
           for (PersistentVolumeClaim template : templates(set.getSpec())) {
             observed
                 .all(PersistentVolumeClaim.class)
-                .filter(claim -> ordinal(set, template, claim).isPresent())
+                .filter(
+                    claim -> ordinal(set, template, claim).isPresent() && !moves.leaveSizeOf(claim))
                 .forEach(
                     claim -> {
                       int ordinal = ordinal(set, template, claim).getAsInt();
@@ -178,17 +175,9 @@ public record VolumeExpansion(
     return sets.stream()
         .filter(set -> Ownership.named(set.there()).equals(Ownership.named(object)))
         .findFirst()
-        .map(set -> with(templates(set.there().getSpec()), (StatefulSet) object))
+        .map(set -> ClaimTemplates.with(templates(set.there().getSpec()), (StatefulSet) object))
         .map(HasMetadata.class::cast)
         .orElse(object);
-  }
-
-  private static StatefulSet with(List<PersistentVolumeClaim> templates, StatefulSet set) {
-    return new StatefulSetBuilder(set)
-        .editSpec()
-        .withVolumeClaimTemplates(templates)
-        .endSpec()
-        .build();
   }
 
   /**
@@ -254,14 +243,8 @@ public record VolumeExpansion(
   /** Enlarges the claims, and creates the StatefulSets again with the planned claim templates. */
   public void run(KubernetesWriter writer, Applier applier, ProgressTracker tracker) {
     claims.forEach(claim -> enlarge(claim, writer));
-    for (GrowingSet set : sets) {
-      Resource<StatefulSet> there = writer.client().resource(set.there());
-      writer.delete(set.there(), DeletionPropagation.ORPHAN);
-      there.waitUntilCondition(
-          Objects::isNull, Math.max(1, tracker.left().toMillis()), TimeUnit.MILLISECONDS);
-      applier.apply(List.of(set.anew()));
-      FieldManagers.restore(writer, set.there());
-    }
+    sets.forEach(
+        set -> new ClaimTemplates(writer, applier, tracker).replace(set.there(), set.templates()));
     tracker.report(
         "volumes",
         claims.isEmpty()
@@ -380,23 +363,6 @@ public record VolumeExpansion(
       return templates.stream()
           .filter(template -> template.getMetadata().getName().equals(now.getMetadata().getName()))
           .findFirst();
-    }
-
-    /**
-     * Returns the StatefulSet with the planned templates, so that it can be created after its
-     * deletion.
-     */
-    StatefulSet anew() {
-      return new StatefulSetBuilder(with(templates, there))
-          .editMetadata()
-          .withUid(null)
-          .withResourceVersion(null)
-          .withGeneration(null)
-          .withCreationTimestamp(null)
-          .withManagedFields(List.of())
-          .endMetadata()
-          .withStatus(null)
-          .build();
     }
   }
 

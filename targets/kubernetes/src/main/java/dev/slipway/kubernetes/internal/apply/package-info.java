@@ -1,4 +1,4 @@
-/** Applies objects to the cluster, and expands volumes. */
+/** Applies objects to the cluster, expands volumes, and finds the claims to replace. */
 @NullMarked
 package dev.slipway.kubernetes.internal.apply;
 

@@ -295,6 +295,10 @@ public final class PodReadinessAwaiter {
             .filter(watch::isNew)
             // Probes fail at the beginning of every start.
             .filter(event -> !"Unhealthy".equals(event.getReason()))
+            // A StatefulSet reports this for a moment whenever a claim is replaced.
+            .filter(
+                event ->
+                    !String.valueOf(event.getMessage()).matches(".* pvc \\S+ is being deleted"))
             .toList();
     if (warnings.isEmpty()) {
       return false;

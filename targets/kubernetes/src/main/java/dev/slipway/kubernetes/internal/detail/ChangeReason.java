@@ -25,6 +25,14 @@ public enum ChangeReason {
   NEVER_BOUND("its storage changes, and it has never had a volume"),
   OBSOLETE("it is no longer specified"),
   REFUSED_IN_DRY_RUN("%s", true),
+  // Moves to other volumes
+  OTHER_VOLUME("it has %s, and is replaced by %s"),
+  MOVING_NODE("it starts with a new volume"),
+  SELECTED_NODE("for a moment, its claim template names the Kubernetes node of each new volume"),
+  TRIAL_VOLUME(
+      "before each node moves, a pod tries a new volume on its Kubernetes node; both are deleted again"),
+  LEFT_TRIAL("an interrupted move to other volumes may have left one"),
+  SECOND_REPLICAS("single replicas are copied while their broker moves"),
 
   // Restarts
   OUTDATED("it was created with another template or configuration"),

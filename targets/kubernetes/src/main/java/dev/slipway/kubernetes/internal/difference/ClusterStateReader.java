@@ -7,10 +7,12 @@ import dev.slipway.kubernetes.internal.apply.MetadataPatches;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.apply.UnboundClaims;
 import dev.slipway.kubernetes.internal.apply.UnusedVolumes;
+import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -62,7 +64,9 @@ public final class ClusterStateReader {
         ExistingObjects.read(
             target.client(), requests, target.version(), plan.name(), PodNames.namespaces(plan));
     ExistingObjects observed =
-        all.replacing(UnboundClaims.replaced(rendered.objects(StatefulSet.class), all));
+        all.replacing(
+            UnboundClaims.replaced(
+                rendered.objects(StatefulSet.class), all, VolumeMoves.recorded(plan, all)));
     Map<HasMetadata, ObjectChange> objects = applier.changes(rendered.objects(), observed);
     Map<String, List<Statement>> restarts = OutdatedPods.reasons(rendered, observed);
     return new Difference(
@@ -78,7 +82,10 @@ public final class ClusterStateReader {
         restarts,
         MetadataPatches.of(rendered, observed, List.copyOf(restarts.keySet()), target.client()),
         migratesMesh.test(observed),
-        policyKinds);
+        policyKinds,
+        target.options().transition().takesOver()
+            ? VolumeMoves.NONE
+            : VolumeMoves.of(rendered, observed, () -> StorageClasses.read(target.client())));
   }
 
   /**

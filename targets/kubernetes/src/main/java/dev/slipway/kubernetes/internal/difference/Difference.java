@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.internal.apply.ClaimAnnotations;
 import dev.slipway.kubernetes.internal.apply.MetadataPatches;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
+import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.Statement;
@@ -55,6 +56,7 @@ import java.util.stream.Stream;
  * @param metadata the labels and annotations that change on other pods, and on claims
  * @param migratesMesh whether a pod has to move into a mesh, out of one, or to another one
  * @param policyKinds the kinds of objects that meshes define
+ * @param volumeMoves the nodes that move to other volumes
  */
 public record Difference(
     RenderedPlan rendered,
@@ -65,7 +67,8 @@ public record Difference(
     Map<String, List<Statement>> restarts,
     MetadataPatches metadata,
     boolean migratesMesh,
-    Set<ServedKind> policyKinds) {
+    Set<ServedKind> policyKinds,
+    VolumeMoves volumeMoves) {
 
   /** Returns a copy without the changes of labels and annotations on pods and claims. */
   public Difference withoutMetadata() {
@@ -78,7 +81,8 @@ public record Difference(
         restarts,
         MetadataPatches.none(),
         migratesMesh,
-        policyKinds);
+        policyKinds,
+        volumeMoves);
   }
 
   /** Returns the change of an object that differs, as a step lists it. */
@@ -161,7 +165,7 @@ public record Difference(
   }
 
   public VolumeExpansion volumeExpansion() {
-    return VolumeExpansion.of(rendered.objects(StatefulSet.class), observed);
+    return VolumeExpansion.of(rendered.objects(StatefulSet.class), observed, volumeMoves);
   }
 
   public ClaimAnnotations claimAnnotations() {
@@ -234,7 +238,16 @@ public record Difference(
     Map<String, List<Statement>> all = new LinkedHashMap<>(restarts);
     pods.forEach(pod -> all.putIfAbsent(pod, List.of(ChangeReason.OUTDATED.of())));
     return new Difference(
-        rendered, observed, objects, scaling, leftovers, all, metadata, migratesMesh, policyKinds);
+        rendered,
+        observed,
+        objects,
+        scaling,
+        leftovers,
+        all,
+        metadata,
+        migratesMesh,
+        policyKinds,
+        volumeMoves);
   }
 
   public ListenerChanges listeners() {

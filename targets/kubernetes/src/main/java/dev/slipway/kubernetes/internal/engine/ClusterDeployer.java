@@ -273,6 +273,9 @@ public final class ClusterDeployer {
         return false;
       }
       preconditions.require(cluster);
+      if (!approval.isOfReviewer()) {
+        preconditions.requireConsent(cluster);
+      }
     }
     StepRisks.ofPatches(difference)
         .forEach(risk -> context.tracker().warn("patches", "this deployment " + risk));

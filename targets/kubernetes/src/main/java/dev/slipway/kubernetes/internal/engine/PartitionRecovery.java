@@ -97,7 +97,7 @@ public final class PartitionRecovery {
                 + plan.name()
                 + "': no leader was elected for some partitions"
                 + ShortList.lines("\n  - ", unread, MAX_NAMES)
-                + "\n  fix: start these brokers, and call recoverPartitions() again. Only if the volume of such a broker is lost for good, delete its claim instead, which gives up all records that only this broker has",
+                + "\n  fix: start these brokers, or remove the cause of their errors, and call recoverPartitions() again. Keep their volumes, which may have the only copy of these records. If a volume is lost, diagnose() names it",
             List.of());
       }
       return names;
@@ -147,8 +147,12 @@ public final class PartitionRecovery {
     for (int broker : brokers) {
       List<PartitionReplicas> own =
           partitions.stream().filter(partition -> partition.brokers().contains(broker)).toList();
+      Map<PartitionReplicas, LogEnd> read = new HashMap<>();
+      ends.put(broker, read);
       try {
-        ends.put(broker, own.isEmpty() ? Map.of() : access.nodes().logEnds(broker, own));
+        if (!own.isEmpty()) {
+          access.nodes().readLogEnds(broker, own, read::put);
+        }
       } catch (IOException e) {
         errors.put(broker, e.toString());
       }

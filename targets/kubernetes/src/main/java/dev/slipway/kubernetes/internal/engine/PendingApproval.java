@@ -40,6 +40,11 @@ final class PendingApproval {
     this.check = check;
   }
 
+  /** Checks whether the caller has passed the approval of a diff. An update has none. */
+  boolean isOfReviewer() {
+    return isRequired && !isUpdate;
+  }
+
   /** Throws unless the changes are approved. The approval stays pending. */
   void require(DesiredState stage, Difference difference) {
     try (ClusterInspection cluster = new ClusterInspection(context, stage, difference, isUpdate)) {

@@ -61,18 +61,34 @@ public final class NodeAgent {
   /** The classes of the package. None may have a nested class. */
   static final List<String> CLASSES =
       List.of(
+          "AdminReader",
+          "BrokerConnection",
+          "BrokerConnections",
+          "BrokerVolume",
           "CatchUpAgent",
+          "ClusterView",
           "EmptyLeader",
+          "EpochSearch",
+          "FetchedPartition",
           "GuardDecision",
           "JsonLogLayout",
           "LocalLogs",
           "LogPosition",
           "OutdatedLeader",
+          "PartitionState",
+          "PeerAddresses",
+          "Peers",
+          "QuorumProbe",
+          "RemotePeers",
+          "ReplicaLogClient",
+          "RequestWriter",
+          "ResponseReader",
+          "SegmentReader",
           "ShutdownLimit",
           "UnfinishedMetric",
           "VolumeGuard",
           "VolumeState",
-          "WatermarkClient");
+          "WaitingVoter");
 
   private static final String JAR = pack();
 

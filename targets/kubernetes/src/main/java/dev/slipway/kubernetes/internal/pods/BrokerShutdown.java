@@ -43,7 +43,11 @@ public record BrokerShutdown(KubernetesWriter writer, ClusterPlan plan, Progress
         pods.stream()
             .filter(this::isOfBroker)
             .filter(StoppedContainer::runsBesideSidecar)
-            .filter(pod -> StoppedContainer.isIn(pod) || stop(pod))
+            .filter(
+                pod ->
+                    stop(
+                        pod,
+                        "ends together with its sidecar, so its clients may wait for a minute"))
             .toList();
     Deadline limit =
         Deadline.exact(
@@ -61,26 +65,49 @@ public record BrokerShutdown(KubernetesWriter writer, ClusterPlan plan, Progress
         && pod.getMetadata().getName().matches(Pattern.quote(brokers) + "-\\d+");
   }
 
-  private boolean stop(Pod pod) {
-    try {
-      writer.stopContainer(pod, now -> StoppedContainer.patch(pod, now));
+  /**
+   * Begins to stop a broker while its pod stays, and returns whether that is possible.
+   *
+   * @param otherwise the consequence of a refusal, for a warning about the broker
+   */
+  public boolean stop(Pod pod, String otherwise) {
+    if (StoppedContainer.isIn(pod)) {
       return true;
-    } catch (KubernetesClientException e) {
-      if (TransientErrors.isTransient(e)) {
-        throw e;
-      }
-      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-        tracker.warn(
-            "restart",
-            pod.getMetadata().getName()
-                + " ends together with its sidecar, so its clients may wait for a minute. The API server refuses to stop the broker first: "
-                + ApiServerError.reason(e));
-      }
-      return false;
     }
+    String refusal = "";
+    for (String image : StoppedContainer.images(pod)) {
+      try {
+        writer.stopContainer(pod, now -> StoppedContainer.patch(pod, image, now));
+        return true;
+      } catch (KubernetesClientException e) {
+        if (TransientErrors.isTransient(e)) {
+          throw e;
+        }
+        if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+          return false;
+        }
+        refusal = ApiServerError.reason(e);
+      }
+    }
+    tracker.warn(
+        "restart",
+        pod.getMetadata().getName()
+            + " "
+            + otherwise
+            + ". The API server refuses to stop the broker first: "
+            + refusal);
+    return false;
   }
 
-  private void await(Pod pod, Duration limit) {
+  /**
+   * Waits for the end of a broker that is {@linkplain #stop stopped}, and returns whether it has
+   * ended within its grace period.
+   */
+  public boolean awaitEnd(Pod pod) {
+    return await(pod, StoppedContainer.limit(pod));
+  }
+
+  private boolean await(Pod pod, Duration limit) {
     try {
       writer
           .client()
@@ -89,12 +116,14 @@ public record BrokerShutdown(KubernetesWriter writer, ClusterPlan plan, Progress
               there ->
                   there == null
                       || !there.getMetadata().getUid().equals(pod.getMetadata().getUid())
-                      || !StoppedContainer.runsBesideSidecar(there),
+                      || !StoppedContainer.runs(there),
               Math.max(1, limit.toMillis()),
               TimeUnit.MILLISECONDS);
+      return true;
     } catch (KubernetesClientTimeoutException e) {
       tracker.report(
           "restart", pod.getMetadata().getName() + " is deleted, although its broker still runs");
+      return false;
     }
   }
 }

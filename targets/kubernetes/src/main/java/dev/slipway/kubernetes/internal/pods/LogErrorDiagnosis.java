@@ -63,6 +63,9 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
       "the container's user can't write to the volume; fix: use a StorageClass that applies the pod's fsGroup."
           + " Start minikube with one node, since with several nodes only root can write to its volumes";
 
+  private static final String UNCOMPARED =
+      "the broker waits until it has compared its logs with the other replicas; fix: start the other nodes, or remove the cause that keeps it from reading them. Keep its volume";
+
   /** The number of last log entries in which an unresolved name still counts as an error. */
   private static final int STILL = 10;
 
@@ -95,6 +98,7 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
                             + " volume, since as a leader it would make the other replicas discard records",
                         "",
                         false))
+            .or(() -> uncompared(log))
             .or(
                 () ->
                     log.stream()
@@ -129,6 +133,15 @@ public record LogErrorDiagnosis(String line, String meaning, boolean permanent) 
             line ->
                 new LogErrorDiagnosis(
                     line.strip(), UNRESOLVED.matcher(line).find() ? OTHER_DOMAIN : "", false));
+  }
+
+  /** Returns the last line of the agent, if it waits with a volume that may be the latest. */
+  private static Optional<LogErrorDiagnosis> uncompared(List<String> log) {
+    return log.stream()
+        .filter(line -> line.contains("This broker has "))
+        .reduce((before, last) -> last)
+        .filter(line -> line.contains(" shutdown, and waits: "))
+        .map(line -> new LogErrorDiagnosis(line.strip(), UNCOMPARED, false));
   }
 
   @Override

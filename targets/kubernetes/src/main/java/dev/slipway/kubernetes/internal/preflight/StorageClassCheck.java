@@ -6,6 +6,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.internal.apply.VolumeExpansion;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -67,12 +68,13 @@ public final class StorageClassCheck {
   }
 
   /** Returns the reason why no class provides a volume for a claim; empty if one does. */
-  static Optional<String> whyNoClass(PersistentVolumeClaim claim, List<StorageClass> classes) {
+  public static Optional<String> whyNoClass(
+      PersistentVolumeClaim claim, List<StorageClass> classes) {
     String name = claim.getSpec().getStorageClassName();
     List<String> names = classes.stream().map(one -> one.getMetadata().getName()).sorted().toList();
     // The empty name asks for existing volumes without a class.
     if (name == null
-        ? classes.stream().anyMatch(DefaultStorageClass::isDefault)
+        ? classes.stream().anyMatch(StorageClasses::isDefault)
         : name.isEmpty() || names.contains(name)) {
       return Optional.empty();
     }

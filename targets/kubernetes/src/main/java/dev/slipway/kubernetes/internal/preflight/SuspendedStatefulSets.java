@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.preflight;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
@@ -17,7 +18,8 @@ import java.util.List;
 /**
  * Refuses changes that are impossible while a node is stopped. Its StatefulSet is missing then.
  * Most changes create it again, which starts the node. But another number of ZooKeeper servers or
- * controllers, or other volumes, require that all nodes run.
+ * controllers, or other volumes, require that all nodes run. A move to other volumes that has begun
+ * can be taken back without the StatefulSet, since it deletes that itself.
  */
 public final class SuspendedStatefulSets {
   private SuspendedStatefulSets() {}
@@ -33,7 +35,9 @@ public final class SuspendedStatefulSets {
         difference.rendered().plan().workloads().stream()
             .filter(workload -> isWithheld(workload, difference))
             .filter(
-                workload -> !shape(workload.role(), deployed).equals(shape(workload.role(), next)))
+                workload ->
+                    !shape(workload, deployed, difference)
+                        .equals(shape(workload, next, difference)))
             .map(WorkloadPlan::name)
             .toList();
     if (!refused.isEmpty()) {
@@ -71,6 +75,15 @@ public final class SuspendedStatefulSets {
     return observed
         .all(PersistentVolumeClaim.class)
         .anyMatch(claim -> claim.getMetadata().getName().matches(".*-" + workload + "-\\d+"));
+  }
+
+  private static List<Object> shape(
+      WorkloadPlan workload, ClusterSpec spec, Difference difference) {
+    boolean moves =
+        difference.volumeMoves().include(difference.rendered().set(workload.role()).orElseThrow());
+    return shape(workload.role(), spec).stream()
+        .filter(value -> !(moves && value instanceof StorageSpec.Persistent))
+        .toList();
   }
 
   /** Returns the values that can change only while all nodes of a role run. */

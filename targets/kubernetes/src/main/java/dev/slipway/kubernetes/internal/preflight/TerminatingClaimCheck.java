@@ -38,7 +38,11 @@ public final class TerminatingClaimCheck {
       Function<DesiredState, ClusterPlan> last) {
     List<TerminatingClaim> claims =
         TerminatingClaim.of(
-            difference.observed().all(PersistentVolumeClaim.class).toList(),
+            difference
+                .observed()
+                .all(PersistentVolumeClaim.class)
+                .filter(claim -> !difference.volumeMoves().haveGivenUp(claim))
+                .toList(),
             difference
                 .observed()
                 .all(Pod.class)

@@ -61,12 +61,14 @@ public final class UnsupportedChanges {
                     .ifPresent(
                         there -> {
                           checkQuorumSize(rendered.plan(), wanted, there, goal, refused);
-                          checkStorage(
-                              wanted,
-                              there.getSpec(),
-                              difference.observed(),
-                              defaultClass,
-                              refused);
+                          if (!difference.volumeMoves().include(wanted)) {
+                            checkStorage(
+                                wanted,
+                                there.getSpec(),
+                                difference.observed(),
+                                defaultClass,
+                                refused);
+                          }
                           check(
                               Ownership.named(wanted), wanted.getSpec(), there.getSpec(), refused);
                         }));
@@ -173,8 +175,11 @@ public final class UnsupportedChanges {
                             + " in the specification")
                 .findFirst()
             : Optional.of(
-                "keep the deployed storage, or restore a backup into a cluster of another name."
-                    + " A deletion loses the CA, certificates and generated passwords of a secured cluster, and all records unless all nodes have persistent volumes in both specifications. If you accept that, call delete() and deploy again; the volumes keep their old class");
+                claims.size() == 1
+                        && before.size() == 1
+                        && claims.get(0).getSpec().getStorageClassName() == null
+                    ? "name the StorageClass in storage(...), since the default class is unknown or not the present one"
+                    : "keep the deployed storage, or restore a backup into a cluster of another name. Only nodes that have exactly one volume, and keep it, can move to another one");
     fix.ifPresent(
         text ->
             refused.add(
@@ -183,7 +188,7 @@ public final class UnsupportedChanges {
                     + storage(there)
                     + " to "
                     + storage(set.getSpec())
-                    + ". Volumes never shrink or change their class, and can't be added or removed."
+                    + "."
                     + (areSameKind ? "" : presentClasses(set, observed))
                     + "\n      fix: "
                     + text));

@@ -59,10 +59,19 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
    * afterwards. Moves of an interrupted deployment get the same limit.
    */
   public void keep(ReplicaAdmin replicas, Collection<String> topics, Runnable sending) {
+    set(replicas, topics);
+    sending.run();
+    lift(replicas);
+  }
+
+  /**
+   * Throttles these topics, and those of an interrupted deployment, until the throttle is
+   * {@linkplain #lift lifted}. Without a limit, it only lifts the earlier throttle.
+   */
+  public void set(ReplicaAdmin replicas, Collection<String> topics) {
     Set<String> throttled = new TreeSet<>(annotations.read(AnnotationKey.THROTTLED));
     if (perSecond.isEmpty()) {
       lift(replicas, throttled);
-      sending.run();
       return;
     }
     throttled.addAll(topics);
@@ -70,8 +79,6 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
       annotations.write(AnnotationKey.THROTTLED, throttled);
       replicas.throttle(throttled, perSecond.get().bytes());
     }
-    sending.run();
-    lift(replicas, throttled);
   }
 
   /**
@@ -110,7 +117,7 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
     return !annotations.read(AnnotationKey.THROTTLED).isEmpty();
   }
 
-  /** Removes the throttle that an interrupted deployment has left. */
+  /** Removes the recorded throttle, if there is one. */
   public void lift(ReplicaAdmin replicas) {
     lift(replicas, annotations.read(AnnotationKey.THROTTLED));
   }

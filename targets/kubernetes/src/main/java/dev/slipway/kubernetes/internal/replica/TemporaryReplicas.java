@@ -19,15 +19,15 @@ import java.util.stream.Collectors;
 
 /**
  * Temporary second replicas of partitions that only one broker has. They keep the records while
- * brokers without volumes restart. They are recorded in annotations, so that the next deployment
- * removes them if this one is interrupted.
+ * brokers without volumes restart, and while a broker moves to another volume. They are recorded in
+ * annotations, so that the next deployment removes them if this one is interrupted.
  */
 public record TemporaryReplicas(
     ReplicaAdmin replicas, ReplicationThrottle throttle, ProgressTracker tracker) {
   /**
    * Adds the replicas, and returns when they are in sync.
    *
-   * @param brokers the ids of the planned brokers; others are removed
+   * @param brokers the ids of the brokers whose partitions are copied
    * @throws IllegalStateException if the broker with the only replica of a partition isn't
    *     registered
    */
@@ -64,7 +64,7 @@ public record TemporaryReplicas(
         left ->
             tracker.report(
                 "restart",
-                "copying partitions whose only replica is on a broker without a volume: "
+                "copying partitions whose only replica is on a broker that starts empty: "
                     + Quantities.count(left, "partition")
                     + " left"));
   }

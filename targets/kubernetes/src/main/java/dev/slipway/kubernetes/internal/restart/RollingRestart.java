@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -110,6 +111,40 @@ public final class RollingRestart {
             () -> precautions.beforeRestart(workload),
             node -> precautions.runRestart(node, () -> restart(workload, List.of(node))));
       }
+    }
+  }
+
+  /** Returns the reason why the quorum or the replicas can't spare a node at the moment. */
+  public Optional<String> whyNotNow(WorkloadPlan workload, NodePlan node) {
+    try (RestartPolicy policy = RestartPolicy.of(workload, access, readiness::serves)) {
+      return policy.whyNotNow(node);
+    }
+  }
+
+  /** Replaces the volumes of some nodes, one at a time, and returns when they serve again. */
+  public void replaceVolumes(
+      WorkloadPlan workload, List<NodePlan> nodes, VolumeReplacement volumes) {
+    total = nodes.size();
+    begun = 0;
+    try (RestartPolicy policy = RestartPolicy.of(workload, access, readiness::serves)) {
+      turns.restartAll(
+          nodes,
+          policy,
+          () -> precautions.beforeRestart(workload),
+          node -> {
+            volumes.prepare(node);
+            turns.await(node, () -> volumes.whyNotNow(node).or(() -> policy.whyNotNow(node)));
+            Runnable restart =
+                () ->
+                    restart(
+                        workload,
+                        List.of(node),
+                        pod -> {
+                          volumes.delete(node, pod);
+                          turns.following().ifPresent(volumes::anticipate);
+                        });
+            volumes.copy(node, () -> precautions.runRestart(node, restart));
+          });
     }
   }
 

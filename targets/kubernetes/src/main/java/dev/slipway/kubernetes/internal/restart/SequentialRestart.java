@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Restarts nodes one after the other, each as soon as the {@link RestartPolicy} allows it. */
 final class SequentialRestart {
@@ -30,6 +31,8 @@ final class SequentialRestart {
   private final ProgressTracker tracker;
   private final Function<NodePlan, Map<NodePlan, String>> unreachableOthers;
   private final Consumer<NodePlan> whileDelayed;
+
+  private Optional<NodePlan> following = Optional.empty();
 
   SequentialRestart(String cluster, ProgressTracker tracker) {
     this(cluster, tracker, node -> Map.of(), node -> {});
@@ -78,8 +81,29 @@ final class SequentialRestart {
         turn = awaitTurn(remaining, turn.node(), last, policy);
       }
       NodePlan node = turn.node();
-      policy.restart(node, () -> restart.accept(node));
       remaining.remove(node);
+      following = remaining.stream().findFirst();
+      policy.restart(node, () -> restart.accept(node));
+    }
+  }
+
+  /** Returns the node that is likely to restart after the present one. */
+  Optional<NodePlan> following() {
+    return following;
+  }
+
+  /** Waits until nothing speaks against the restart of a node whose turn it is. */
+  void await(NodePlan node, Supplier<Optional<String>> whyNotNow) {
+    Optional<String> reason = whyNotNow.get();
+    if (reason.isPresent()) {
+      tracker.report("restart", "the restart of " + node.name() + " waits: " + reason.get());
+      tracker
+          .deadline()
+          .poll(MIN_INTERVAL, MAX_INTERVAL, whyNotNow::get, Optional::isEmpty)
+          .ifPresent(
+              last -> {
+                throw stuck(node, last);
+              });
     }
   }
 

@@ -29,9 +29,12 @@ public enum RiskCode {
       Risk.Kind.IRREVERSIBLE,
       "the migration to KRaft is finalized, so a rollback to ZooKeeper is no longer possible",
       false),
-  EXPANDED_VOLUMES(Risk.Kind.IRREVERSIBLE, "volumes can't shrink again"),
+  EXPANDED_VOLUMES(Risk.Kind.IRREVERSIBLE, "volumes shrink again only by a move to new ones"),
   DELETED_NAMESPACES(Risk.Kind.IRREVERSIBLE, "namespaces are deleted with all objects in them"),
   DELETED_VOLUMES(Risk.Kind.DELETES_DATA, "volumes are deleted"),
+  REPLACED_VOLUMES(
+      Risk.Kind.DELETES_DATA,
+      "volumes are deleted, and the data has one copy fewer while a node moves"),
   DELETED_CONTROLLER_VOLUMES(
       Risk.Kind.DELETES_DATA,
       "the volumes of the controllers are deleted, if ZooKeeper has their metadata",

@@ -116,6 +116,10 @@ public final class DeploymentAnnotations {
     FAILURE("slipway.dev/last-failure"),
     /** The keyed digests of the passwords that Kafka has accepted. */
     PASSWORDS("slipway.dev/accepted-passwords"),
+    /** The StatefulSets whose nodes move to other volumes, each with the storage of these. */
+    MOVING_VOLUMES("slipway.dev/moving-volumes"),
+    /** The uid of the claim that a move to other volumes deletes, or has deleted last. */
+    GIVEN_UP_CLAIM("slipway.dev/given-up-claim"),
     /** The version of Kafka whose features the cluster uses, such as {@code 4.3}. */
     FEATURES("slipway.dev/features-of");
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 
 /**
  * The requests of a deployment to the running nodes of a cluster. All its other requests go to the
@@ -48,8 +49,14 @@ public interface NodeRequests extends BrokerSecurity.Source {
   OptionalInt brokerAt(Endpoint address, ListenerPlan listener, int expected, Duration limit)
       throws IOException;
 
-  /** Returns the ends of the logs of replicas on one broker, which needn't lead them. */
-  Map<PartitionReplicas, LogEnd> logEnds(int broker, List<PartitionReplicas> partitions)
+  /**
+   * Reads the ends of the logs of replicas on one broker, which needn't lead them.
+   *
+   * @param ends gets each result, also if a later one fails
+   * @throws IOException if a replica has no result
+   */
+  void readLogEnds(
+      int broker, List<PartitionReplicas> partitions, BiConsumer<PartitionReplicas, LogEnd> ends)
       throws IOException;
 
   /** Reads the settings of topics from the log of the KRaft controllers. */

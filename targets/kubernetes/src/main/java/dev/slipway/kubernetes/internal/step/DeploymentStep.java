@@ -39,6 +39,9 @@ interface DeploymentStep {
   /** Throws if the step is impossible in the present state, for a diff too. Nothing is changed. */
   default void require(ClusterInspection cluster) {}
 
+  /** Throws if the work needs a consent that a call without an approval lacks. */
+  default void requireConsent(ClusterInspection cluster) {}
+
   /** Returns what Kubernetes or Kafka would refuse. A diff lists it, and a deployment fails. */
   default List<Refusal> refusals(ClusterInspection cluster) {
     return List.of();

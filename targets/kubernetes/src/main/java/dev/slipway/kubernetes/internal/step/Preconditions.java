@@ -13,9 +13,9 @@ import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.preflight.DefaultStorageClass;
 import dev.slipway.kubernetes.internal.preflight.ForeignObjectReader;
 import dev.slipway.kubernetes.internal.preflight.ForeignWorkloads;
 import dev.slipway.kubernetes.internal.preflight.MissingStateCheck;
@@ -195,6 +195,11 @@ public final class Preconditions {
         });
   }
 
+  /** Refuses work that needs an approval, or an option of the target in its place. */
+  public void requireConsent(ClusterInspection cluster) {
+    DeploymentSteps.ALL.forEach(step -> step.requireConsent(cluster));
+  }
+
   private Set<Permission> permissions(Difference difference, Set<String> created) {
     Set<Permission> permissions =
         RequiredPermissions.of(difference.rendered(), created, target.version());
@@ -217,7 +222,7 @@ public final class Preconditions {
         .deployed()
         .ifPresent(deployed -> SuspendedStatefulSets.check(difference, deployed.spec()));
     UnsupportedChanges.check(
-        difference, planner.spec(), () -> DefaultStorageClass.read(target.client()));
+        difference, planner.spec(), () -> StorageClasses.read(target.client()).defaultName());
     DeploymentSteps.ALL.forEach(step -> step.require(cluster));
   }
 

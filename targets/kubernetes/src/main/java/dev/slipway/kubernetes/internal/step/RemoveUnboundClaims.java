@@ -55,8 +55,14 @@ final class RemoveUnboundClaims implements DeploymentStep {
     List<HasMetadata> claims = new ArrayList<>();
     for (HasMetadata object : rollout.difference().observed().replaced()) {
       if (!(object instanceof PersistentVolumeClaim claim)) {
-        // The StatefulSet would create its claims again.
-        context.writer().delete(object, DeletionPropagation.FOREGROUND);
+        // The StatefulSet would create its claims again. Its other pods go on running.
+        context
+            .writer()
+            .delete(
+                object,
+                object instanceof Pod
+                    ? DeletionPropagation.FOREGROUND
+                    : DeletionPropagation.ORPHAN);
         awaitDeletion(object, rollout);
       } else if (deleteIfUnbound(claim, context)) {
         claims.add(claim);

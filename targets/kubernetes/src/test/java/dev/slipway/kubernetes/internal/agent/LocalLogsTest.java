@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,9 +85,21 @@ class LocalLogsTest {
     write(".kafka_cleanshutdown");
     assertThat(logs().state()).isEqualTo(VolumeState.SHUT_DOWN);
 
-    assertThat(logs().hasPartitions()).isFalse();
+    logs().markOutdated();
+    assertThat(logs().state()).isEqualTo(VolumeState.OUTDATED);
+    logs().unmark();
+    assertThat(logs().state()).isEqualTo(VolumeState.SHUT_DOWN);
+  }
+
+  @Test
+  void takesNoVolumeWithLogsForEmpty() throws IOException {
+    assertThat(new LocalLogs(root.resolve("missing").toString()).state())
+        .isEqualTo(VolumeState.EMPTY);
+    write("__cluster_metadata-0/quorum-state");
     write("ledger-0/partition.metadata");
-    assertThat(logs().hasPartitions()).isTrue();
+
+    assertThat(logs().partitions()).containsExactly("ledger-0");
+    assertThat(logs().state()).isEqualTo(VolumeState.NOT_SHUT_DOWN);
   }
 
   @ParameterizedTest
@@ -108,13 +121,26 @@ class LocalLogsTest {
   @Test
   void beginsAtLastIndexEntryThatSegmentHas() throws IOException {
     String segment = "ledger-0/00000000000000000000";
-    write(segment + ".log", new byte[50], batch(2, 7));
-    write(segment + ".index", index(9, 20, 50));
-    assertThat(end()).startsWith("10 ");
-
+    // Only the index leads past the zeros at the beginning.
+    int size = batch(2, 7).length;
+    write(segment + ".log", new byte[9_000], batch(2, 7), batch(2, 10), new byte[500]);
+    write(segment + ".index", index(9, 20, 9_000));
+    assertThat(end()).startsWith("13 ");
+    write(
+        segment + ".index",
+        index(9, 9_000, 9_000 + size, 9_100 + 2 * size, 9_200 + 2 * size, 50_000, 60_000));
+    assertThat(end()).startsWith("13 ");
     write(segment + ".log", batch(2, 0));
-    write(segment + ".index", index(0, 5000));
     assertThat(end()).startsWith("3 ");
+  }
+
+  @Test
+  void readsSegmentWithoutIndexAcrossItsBuffer() throws IOException {
+    write(
+        "ledger-0/00000000000000000000.log",
+        IntStream.range(0, 1_000).mapToObj(number -> batch(2, 3L * number)).toArray(byte[][]::new));
+
+    assertThat(end()).isEqualTo("3000 in epoch 7");
   }
 
   @Test
@@ -122,7 +148,10 @@ class LocalLogsTest {
     for (int entries = 0; entries < 6; entries++) {
       for (int zeros = 0; zeros < 4; zeros++) {
         write("one.index", index(zeros, IntStream.rangeClosed(1, entries).toArray()));
-        assertThat(LocalLogs.lastPosition(root.resolve("b/one.index"))).isEqualTo(entries);
+        try (RandomAccessFile index =
+            new RandomAccessFile(root.resolve("b/one.index").toFile(), "r")) {
+          assertThat(SegmentReader.entriesBefore(index, 1_000)).isEqualTo(entries);
+        }
       }
     }
   }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,16 +29,18 @@ class OutdatedLeaderTest {
 
   @Test
   void findsCommittedRecordsThatVolumeLacks() {
-    OutdatedLeader compared = new OutdatedLeader(1);
-    List<Integer> replicas = List.of(0, 1, 2);
+    List<String> all = List.of("current", "behind", "behind one", "silent");
+    OutdatedLeader compared =
+        new OutdatedLeader(all.stream().collect(Collectors.toMap(name -> name, name -> at(100))));
 
-    compared.compare("current", at(100), replicas, Map.of(0, at(100), 2, at(40)));
-    compared.compare("behind", at(100), replicas, Map.of(0, at(40), 2, at(101)));
-    compared.compare("behind one", at(100), replicas, Map.of(2, at(101)));
-    compared.compare("silent", at(100), replicas, Map.of(2, at(100)));
+    compared.compare(0, all, Map.of("current", at(100), "behind", at(40)));
+    compared.compare(
+        2,
+        all,
+        Map.of("current", at(40), "behind", at(101), "behind one", at(101), "silent", at(100)));
 
-    assertThat(compared.lacking()).containsExactly("behind", "behind one");
-    assertThat(compared.unknown()).containsExactly("silent");
+    assertThat(all).filteredOn(compared::lacks).containsExactly("behind", "behind one");
+    assertThat(all).map(compared::unread).containsExactly(Set.of(), Set.of(), Set.of(0), Set.of(0));
   }
 
   @ParameterizedTest

@@ -45,7 +45,9 @@ class UnboundClaimsTest {
 
   private static List<String> replaced(StorageSpec next, List<HasMetadata> objects) {
     return UnboundClaims.replaced(
-            render(spec(next)).objects(StatefulSet.class), ExistingObjects.of(objects))
+            render(spec(next)).objects(StatefulSet.class),
+            ExistingObjects.of(objects),
+            set -> false)
         .stream()
         .map(object -> object.getMetadata().getName())
         .toList();
@@ -116,5 +118,26 @@ class UnboundClaimsTest {
 
     assertThat(replaced(CORRECTED, kept)).containsExactly("data-orders-broker-1");
     assertThat(replaced(MISTYPED, kept)).isEmpty();
+  }
+
+  @Test
+  void replacesUnboundClaimOfMoveBesideRunningNodes() {
+    List<HasMetadata> objects = running(spec(StorageSpec.persistent("1Gi", "broken")));
+    objects.stream()
+        .filter(Pod.class::isInstance)
+        .map(Pod.class::cast)
+        .filter(pod -> !pod.getMetadata().getName().endsWith("broker-1"))
+        .forEach(pod -> pod.setSpec(pod.getSpec().edit().withNodeName("node1").build()));
+    claim("orders-broker-1", objects).getStatus().setPhase("Pending");
+    StorageSpec former = StorageSpec.persistent("1Gi", "standard");
+
+    assertThat(replaced(former, objects)).isEmpty();
+    assertThat(
+            UnboundClaims.replaced(
+                render(spec(former)).objects(StatefulSet.class),
+                ExistingObjects.of(objects),
+                set -> true))
+        .extracting(object -> object.getMetadata().getName())
+        .containsExactly("orders-broker", "orders-broker-1", "data-orders-broker-1");
   }
 }

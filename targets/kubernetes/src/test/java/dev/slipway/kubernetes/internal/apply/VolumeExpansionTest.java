@@ -71,7 +71,8 @@ class VolumeExpansionTest {
       VolumeExpansion expansion =
           VolumeExpansion.of(
               larger.objects(StatefulSet.class),
-              ExistingObjects.read(client, requests, version, "growing", List.of("growing")));
+              ExistingObjects.read(client, requests, version, "growing", List.of("growing")),
+              VolumeMoves.NONE);
       CompletableFuture<Void> run =
           CompletableFuture.runAsync(() -> expansion.run(writer, applier, tracker));
       ApiServerExtension.finishDeletion(statefulSet());

@@ -16,16 +16,21 @@ import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.apply.MetadataPatches;
 import dev.slipway.kubernetes.internal.apply.ObjectChange;
+import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -186,6 +191,12 @@ public final class TestClusters {
 
   /** Returns the difference in which missing objects are created, and outdated pods restart. */
   public static Difference difference(ClusterSpec next, List<HasMetadata> existing) {
+    return difference(next, existing, new StorageClasses(List.of()));
+  }
+
+  /** Returns such a difference in a Kubernetes cluster with these StorageClasses. */
+  public static Difference difference(
+      ClusterSpec next, List<HasMetadata> existing, StorageClasses classes) {
     RenderedPlan rendered = render(next);
     ExistingObjects observed = ExistingObjects.of(existing);
     Map<HasMetadata, ObjectChange> changes = new LinkedHashMap<>();
@@ -201,7 +212,8 @@ public final class TestClusters {
         OutdatedPods.reasons(rendered, observed),
         MetadataPatches.none(),
         false,
-        Set.of());
+        Set.of(),
+        VolumeMoves.of(rendered, observed, () -> classes));
   }
 
   /** Returns the code and the message with which a check refuses; empty if it passes. */
@@ -212,5 +224,37 @@ public final class TestClusters {
     } catch (ProvisioningException e) {
       return e.code() + ": " + e.getMessage();
     }
+  }
+
+  /**
+   * Returns the classes {@code standard}, which is the default and can expand, {@code fixed} and
+   * {@code local}.
+   */
+  public static StorageClasses classes() {
+    return new StorageClasses(
+        List.of(
+            storageClass("standard")
+                .withAllowVolumeExpansion()
+                .editMetadata()
+                .addToAnnotations("storageclass.kubernetes.io/is-default-class", "true")
+                .endMetadata()
+                .build(),
+            storageClass("fixed").build(),
+            storageClass("local").withProvisioner("kubernetes.io/no-provisioner").build()));
+  }
+
+  private static StorageClassBuilder storageClass(String name) {
+    return new StorageClassBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .endMetadata()
+        .withProvisioner("example.com/disks");
+  }
+
+  /** Records words in the state among the objects, and returns these. */
+  public static List<HasMetadata> recorded(
+      AnnotationKey key, String word, List<HasMetadata> objects) {
+    key.set(find(ConfigMap.class, "orders-slipway", objects), Set.of(word));
+    return objects;
   }
 }

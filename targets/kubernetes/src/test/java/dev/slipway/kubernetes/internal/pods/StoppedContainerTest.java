@@ -69,7 +69,9 @@ class StoppedContainerTest {
     addSidecar();
     pod.getStatus().setStartTime("2027-01-01T00:00:00Z");
 
-    assertThat(StoppedContainer.patch(pod, Instant.parse("2027-01-01T01:00:00Z")))
+    assertThat(
+            StoppedContainer.patch(
+                pod, StoppedContainer.images(pod).get(0), Instant.parse("2027-01-01T01:00:00Z")))
         .isEqualTo(
             Map.of(
                 "metadata", Map.of("uid", "orders-broker-1"),
@@ -122,5 +124,23 @@ class StoppedContainerTest {
 
     pod.getSpec().getContainers().get(0).setImage("docker.io/apache/kafka:3.9.2");
     assertThat(difference(zookeeper(1, 2), objects).outdated()).isEmpty();
+  }
+
+  @Test
+  void hasValidImageNameForWebhooksThatParseIt() {
+    pod.setSpec(
+        pod.getSpec()
+            .edit()
+            .editFirstContainer()
+            .withImage("example.com:5000/kafka:4@sha256:" + "a".repeat(64))
+            .endContainer()
+            .build());
+    assertThat(StoppedContainer.isIn(pod)).isFalse();
+
+    String valid = StoppedContainer.images(pod).get(1);
+    pod.getSpec().getContainers().get(0).setImage(valid);
+
+    assertThat(valid).isEqualTo("example.com:5000/kafka:4@sha256:" + "0".repeat(64));
+    assertThat(StoppedContainer.isIn(pod)).isTrue();
   }
 }

@@ -7,10 +7,17 @@ import static dev.slipway.kubernetes.internal.difference.TestClusters.refusal;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.running;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.without;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.withoutVolumes;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.kubernetes.internal.difference.TestClusters;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SuspendedStatefulSetsTest {
@@ -42,6 +49,21 @@ class SuspendedStatefulSetsTest {
     assertThat(check(kraft(1, 1), "(StatefulSet|Pod) .*controller.*", kraft(3, 1))).isNotEmpty();
     assertThat(check(kraft(1, 1), ".*controller.*", kraft(3, 1))).isEmpty();
     assertThat(check(kraft(1, 1), "(StatefulSet|Pod) .*", kraft(3, 1))).isEmpty();
+  }
+
+  @Test
+  void takesBackMoveThatHasDeletedStatefulSet() {
+    List<HasMetadata> objects =
+        TestClusters.recorded(
+            AnnotationKey.MOVING_VOLUMES,
+            "orders-broker/*/1073741824",
+            without("StatefulSet .*", running(combined(3))));
+    Function<ClusterSpec, String> check =
+        next -> refusal(() -> SuspendedStatefulSets.check(difference(next, objects), combined(3)));
+
+    assertThat(check.apply(with(combined(3), kafka -> kafka.storage("2Gi")))).isEmpty();
+    assertThat(check.apply(combined(5))).isNotEmpty();
+    assertThat(check.apply(withoutVolumes(combined(3), NodeRole.BROKER))).isNotEmpty();
   }
 
   @Test

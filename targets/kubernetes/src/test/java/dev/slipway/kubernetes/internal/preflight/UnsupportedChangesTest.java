@@ -15,6 +15,9 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.model.StorageSpec;
+import dev.slipway.kubernetes.internal.apply.VolumeMoves;
+import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -23,6 +26,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class UnsupportedChangesTest {
@@ -70,37 +74,58 @@ class UnsupportedChangesTest {
   }
 
   @Test
-  void letsVolumesOnlyGrow() {
+  void refusesToAddOrRemoveVolume() {
     ClusterSpec small = stored(StorageSpec.persistent("1Gi"));
     ClusterSpec large = stored(StorageSpec.persistent("2Gi"));
     ClusterSpec none = stored(new StorageSpec.Ephemeral());
 
-    assertThat(check(small, large)).isEmpty();
-    assertThat(check(large, small))
-        .contains("from volume 'data' (2Gi) to volume 'data' (1Gi).", "keep the size 2Gi");
-    assertThat(check(small, none)).contains("to ephemeral storage", "keep the deployed storage");
+    assertThat(
+            List.of(
+                check(small, large),
+                check(large, small),
+                check(small, stored(StorageSpec.persistent("1Gi", "fast")))))
+        .containsOnly("");
+    assertThat(check(small, none))
+        .contains("from volume 'data' (1Gi) to ephemeral storage", "keep the deployed storage");
     assertThat(check(none, small)).contains("from ephemeral storage");
-    assertThat(check(small, stored(StorageSpec.persistent("1Gi", "fast"))))
-        .contains("(1Gi) of class fast");
   }
 
   @Test
-  void acceptsClassThatAllClaimsOfPodsHave() {
+  void refusesOtherStorageWithoutMove() {
     List<HasMetadata> existing = running(with(zookeeper(1, 2), kafka -> kafka.storage("1Gi")));
     claim("orders-broker-0", existing).getSpec().setStorageClassName("standard");
     ClusterSpec named = stored(StorageSpec.persistent("1Gi", "standard"));
 
-    assertThat(check(existing, named)).isEmpty();
-    assertThat(check(existing, with(named, kafka -> kafka.brokers(2))))
+    assertThat(withoutMoves(existing, named)).isEmpty();
+    assertThat(withoutMoves(existing, with(named, kafka -> kafka.brokers(2))))
         .contains("The existing claims have no class and the class standard.");
-    assertThat(check(existing, stored(StorageSpec.persistent("1Gi", "fast"))))
-        .contains("The existing claims have the class standard.");
-    assertThat(check(existing, stored(StorageSpec.persistent("512Mi", "standard"))))
+    assertThat(withoutMoves(existing, stored(StorageSpec.persistent("512Mi", "standard"))))
         .contains("keep the size 1Gi")
         .doesNotContain("existing claims");
     assertThat(check(without("PersistentVolumeClaim .*", existing), named))
         .contains("keep the deployed storage")
         .doesNotContain("existing claims");
+  }
+
+  /** Checks a change as in a takeover, in which no node moves. */
+  private static String withoutMoves(List<HasMetadata> existing, ClusterSpec next) {
+    Difference all = difference(next, existing);
+    return refusal(
+        () ->
+            UnsupportedChanges.check(
+                new Difference(
+                    all.rendered(),
+                    all.observed(),
+                    all.objects(),
+                    all.scaling(),
+                    all.leftovers(),
+                    all.restarts(),
+                    all.metadata(),
+                    false,
+                    Set.of(),
+                    VolumeMoves.NONE),
+                next,
+                Optional::empty));
   }
 
   @Test
@@ -110,7 +135,9 @@ class UnsupportedChangesTest {
 
     assertThat(check(existing, unnamed, Optional.of("standard"))).isEmpty();
     assertThat(check(existing, unnamed, Optional.of("fast"))).startsWith("UNSUPPORTED_CHANGE");
-    assertThat(check(existing, unnamed, Optional.empty())).startsWith("UNSUPPORTED_CHANGE");
+    assertThat(check(existing, unnamed, Optional.empty()))
+        .startsWith("UNSUPPORTED_CHANGE")
+        .contains("name the StorageClass");
   }
 
   @Test
@@ -119,9 +146,9 @@ class UnsupportedChangesTest {
     StorageClass beta = storageClass("beta", "storageclass.beta.kubernetes.io", "true");
     StorageClass other = storageClass("other", "storageclass.kubernetes.io", "false");
 
-    assertThat(DefaultStorageClass.among(List.of(other, first))).contains("first");
-    assertThat(DefaultStorageClass.among(List.of(first, beta))).isEmpty();
-    assertThat(DefaultStorageClass.among(List.of(other))).isEmpty();
+    assertThat(new StorageClasses(List.of(other, first)).defaultName()).contains("first");
+    assertThat(new StorageClasses(List.of(first, beta)).defaultName()).isEmpty();
+    assertThat(new StorageClasses(List.of(other)).defaultName()).isEmpty();
   }
 
   private static StorageClass storageClass(String name, String prefix, String isDefault) {

@@ -1,0 +1,337 @@
+package dev.slipway.kubernetes.internal.step;
+
+import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.internal.write.ExtendedAdmin;
+import dev.slipway.core.plan.NodePlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.ApplyException;
+import dev.slipway.core.problem.FailureCode;
+import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
+import dev.slipway.kubernetes.internal.apply.VolumeMove;
+import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
+import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.preflight.VolumeMoveCheck;
+import dev.slipway.kubernetes.internal.replica.MoveSafety;
+import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
+import dev.slipway.kubernetes.internal.restart.VolumeReplacement;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves one node after the other to a new volume. A broker is stopped before its claim is deleted,
+ * so that the last check sees every record that it has accepted.
+ *
+ * <p>The StatefulSet creates the new claim. Meanwhile its template names the pod's Kubernetes node,
+ * so that the volume is in the same zone, and a broker keeps its rack.
+ */
+final class NodeMove implements VolumeReplacement {
+
+  /** The time in which the other brokers learn of the end of one. */
+  private static final Duration HANDOVER = Duration.ofSeconds(15);
+
+  private static final Duration INTERVAL = Duration.ofMillis(250);
+
+  private final Rollout rollout;
+  private final VolumeMove move;
+
+  /** The trial that has begun while the node before starts. */
+  private Optional<VolumeTrial> early = Optional.empty();
+
+  NodeMove(Rollout rollout, VolumeMove move) {
+    this.rollout = rollout;
+    this.move = move;
+  }
+
+  /** Reads the partitions that the decisions about a broker need. */
+  static MoveSafety safety(ClusterAdmin admin, boolean withSizes) {
+    if (!(admin instanceof ExtendedAdmin own)) {
+      throw new IllegalStateException(
+          "only the ClusterAdmin of dev.slipway:slipway-verify can check a move to other volumes");
+    }
+    return new MoveSafety(own.partitionsInSync(withSizes));
+  }
+
+  /** Checks whether a claim hasn't been replaced. */
+  static boolean exists(PersistentVolumeClaim claim, KubernetesClient client) {
+    return isSame(claim, client.resource(claim).get());
+  }
+
+  private static boolean isSame(HasMetadata object, @Nullable HasMetadata now) {
+    return now != null && now.getMetadata().getUid().equals(object.getMetadata().getUid());
+  }
+
+  private DeployContext context() {
+    return rollout.context();
+  }
+
+  private boolean isOfBrokers() {
+    return move.workload().role() == NodeRole.BROKER;
+  }
+
+  private PersistentVolumeClaim claim(NodePlan node) {
+    return Objects.requireNonNull(move.claims().get(node));
+  }
+
+  @Override
+  public void prepare(NodePlan node) {
+    if (claim(node).isMarkedForDeletion()) {
+      return;
+    }
+    rollout.pods().readiness().awaitReadyOrOutdated(PodNames.nodes(rollout.plan()), List.of());
+    tryVolume(node);
+    if (isOfBrokers()) {
+      rollout.withAllBrokers(admin -> requireSpace(node, safety(admin, true)));
+    }
+  }
+
+  @Override
+  public void anticipate(NodePlan next) {
+    Pod pod = rollout.pods().watch().pods().get(next.name());
+    if (pod != null && PodHealth.isReady(pod) && !claim(next).isMarkedForDeletion()) {
+      early = Optional.of(trial(next, pod));
+      try {
+        early.get().begin();
+      } catch (KubernetesClientException refused) {
+        // The trial repeats the request at its turn, and reports the failure then.
+      }
+    }
+  }
+
+  /** Kafka knows the size of a broker's data. That of other nodes matters only if they shrink. */
+  private VolumeTrial trial(NodePlan node, Pod pod) {
+    return new VolumeTrial(
+        rollout,
+        move,
+        pod,
+        Optional.of(claim(node)).filter(old -> !isOfBrokers() && move.shrinks(old)));
+  }
+
+  private void tryVolume(NodePlan node) {
+    Pod pod = Objects.requireNonNull(rollout.pods().watch().pods().get(node.name()));
+    VolumeTrial trial = early.filter(begun -> begun.isFor(pod)).orElseGet(() -> trial(node, pod));
+    early = Optional.empty();
+    require(node, VolumeMoveCheck.whyTooSmall(move, node, trial.run()));
+    context().tracker().reach(List.of(node.name(), move.word()));
+  }
+
+  private void requireSpace(NodePlan broker, MoveSafety safety) {
+    require(broker, VolumeMoveCheck.whyTooSmall(move, broker, safety.bytes(broker.id())));
+    List<PersistentVolumeClaim> claims =
+        context()
+            .client()
+            .persistentVolumeClaims()
+            .inNamespace(move.workload().identity().namespace())
+            .list()
+            .getItems();
+    require(broker, VolumeMoveCheck.whyNoSpace(move, broker, safety, claims));
+  }
+
+  private void require(NodePlan node, Optional<String> finding) {
+    VolumeMoveCheck.requireNone(rollout.plan().name(), node.name(), finding);
+  }
+
+  /**
+   * Replaces the volume of a node whose server crashes, unless the other nodes lack some of its
+   * data.
+   */
+  void replaceCrashed(NodePlan node, Pod pod) {
+    Optional<String> obstacle =
+        rollout.pods().restart().whyNotNow(move.workload(), node).or(() -> whyNotWithout(node));
+    if (obstacle.isPresent()) {
+      context()
+          .tracker()
+          .warn(
+              "volumes",
+              node.name() + " has crashed, and can't move to its new volume: " + obstacle.get());
+      return;
+    }
+    tryVolume(node);
+    if (isOfBrokers()) {
+      context()
+          .withBrokers(
+              rollout.plan(),
+              "the move of " + node.name() + " can't be prepared",
+              admin -> {
+                MoveSafety safety = safety(admin, true);
+                requireSpace(node, safety);
+                rollout.throttle().set(admin.replicas(), safety.topics(node.id()));
+              });
+    }
+    delete(node, pod);
+  }
+
+  /** {@inheritDoc} Single replicas get a second one first, since clients may create more. */
+  @Override
+  public Optional<String> whyNotNow(NodePlan node) {
+    return whyNotReady(PodNames.nodes(rollout.plan()))
+        .or(() -> whyNotInKafka(node, admin -> temporary(admin).add(List.of(node.id()))));
+  }
+
+  private Optional<String> whyNotReady(List<String> nodes) {
+    return nodes.stream()
+        .filter(name -> !rollout.pods().watch().isReady(name))
+        .findFirst()
+        .map(name -> name + " is not ready");
+  }
+
+  private Optional<String> whyNotInKafka(NodePlan node, Consumer<ClusterAdmin> before) {
+    if (!isOfBrokers()) {
+      return Optional.empty();
+    }
+    try (ClusterAdmin admin = rollout.access().admin()) {
+      before.accept(admin);
+      return safety(admin, false).whyNotNow(node.id());
+    } catch (IllegalStateException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private TemporaryReplicas temporary(ClusterAdmin admin) {
+    return new TemporaryReplicas(admin.replicas(), rollout.throttle(), context().tracker());
+  }
+
+  @Override
+  public void copy(NodePlan node, Runnable restart) {
+    if (isOfBrokers() && rollout.throttle().perSecond().isPresent()) {
+      rollout.withAllBrokers(
+          admin ->
+              rollout.throttle().set(admin.replicas(), safety(admin, false).topics(node.id())));
+    }
+    restart.run();
+    rollout.noteRestart();
+    if (exists(claim(node), context().client())) {
+      throw stopped(node, "its pod has ended before its turn");
+    }
+    if (isOfBrokers()) {
+      rollout.setTopics(Optional.empty());
+      rollout.withAllBrokers(
+          admin -> {
+            temporary(admin).remove();
+            rollout.throttle().lift(admin.replicas());
+          });
+    }
+    context()
+        .tracker()
+        .report("volumes", node.name() + " has moved to " + VolumeMove.storage(move.template()));
+  }
+
+  @Override
+  public void delete(NodePlan node, Pod pod) {
+    KubernetesWriter writer = context().writer();
+    BrokerShutdown shutdown = new BrokerShutdown(writer, rollout.plan(), context().tracker());
+    // The pod of a deleted claim can't start with its volume again.
+    boolean isStopped =
+        isOfBrokers()
+            && !claim(node).isMarkedForDeletion()
+            && shutdown.stop(pod, "accepts records until its claim is deleted");
+    replaceTemplate(ClaimTemplates.forNode(move.template(), pod.getSpec().getNodeName()));
+    boolean hasEnded = isStopped && shutdown.awaitEnd(pod);
+    Optional<String> obstacle = whyNotWithout(node);
+    if (!isSame(pod, context().client().resource(pod).get())) {
+      replaceTemplate(move.template());
+      throw stopped(node, "its pod was replaced meanwhile");
+    }
+    if (obstacle.isPresent()) {
+      replaceTemplate(move.template());
+      if (isStopped) {
+        writer.delete(pod);
+      }
+      throw stopped(node, obstacle.get());
+    }
+    rollout
+        .annotations()
+        .write(AnnotationKey.GIVEN_UP_CLAIM, Set.of(claim(node).getMetadata().getUid()));
+    writer.delete(claim(node));
+    if (hasEnded) {
+      // Its kubelet has reported the end of the broker, so there is nothing to wait for.
+      writer.delete(pod, 0);
+    } else {
+      writer.delete(pod);
+    }
+    rollout
+        .pods()
+        .readiness()
+        .awaitExisting(List.of(node.name()), List.of(), Set.of(pod.getMetadata().getUid()));
+    awaitNewClaim(node);
+    replaceTemplate(move.template());
+  }
+
+  /** Returns the reason why the other nodes can't take the place of one. */
+  private Optional<String> whyNotWithout(NodePlan node) {
+    List<String> others =
+        PodNames.nodes(rollout.plan()).stream().filter(name -> !name.equals(node.name())).toList();
+    return Deadline.exact(HANDOVER)
+        .poll(
+            INTERVAL,
+            () -> whyNotReady(others).or(() -> whyNotInKafka(node, admin -> {})),
+            reason -> reason.isEmpty() || whyNotReady(others).isPresent());
+  }
+
+  private void replaceTemplate(PersistentVolumeClaim template) {
+    StatefulSet there = context().client().resource(move.set()).get();
+    if (there == null) {
+      throw new ApplyException(
+          FailureCode.CONCURRENT_CHANGE,
+          "Cluster '"
+              + rollout.plan().name()
+              + "': "
+              + Ownership.named(move.set())
+              + " was deleted during the move to other volumes\n  fix: deploy again to continue");
+    }
+    new ClaimTemplates(context().writer(), context().applier(), context().tracker())
+        .replace(there, List.of(template));
+  }
+
+  private void awaitNewClaim(NodePlan node) {
+    PersistentVolumeClaim old = claim(node);
+    try {
+      context()
+          .client()
+          .resource(old)
+          .waitUntilCondition(
+              now -> now != null && !isSame(old, now),
+              context().tracker().deadline().leftMillis(),
+              TimeUnit.MILLISECONDS);
+    } catch (KubernetesClientTimeoutException e) {
+      throw new NotReadyException(
+          FailureCode.TIMED_OUT,
+          "Cluster '"
+              + rollout.plan().name()
+              + "': "
+              + Ownership.named(old)
+              + " is deleted, but not replaced yet\n  fix: end other pods that use this claim. If it is gone, delete the pending pod "
+              + node.name()
+              + ". Then deploy again to continue",
+          List.of(),
+          e);
+    }
+  }
+
+  private NotReadyException stopped(NodePlan node, String reason) {
+    return new NotReadyException(
+        FailureCode.NODES_NOT_READY,
+        VolumeMoveCheck.stoppedBefore(rollout.plan().name(), node.name())
+            + reason
+            + "\n  fix: remove this cause, and deploy again to continue",
+        List.of());
+  }
+}

@@ -1,0 +1,164 @@
+package dev.slipway.kubernetes.internal.preflight;
+
+import static dev.slipway.core.model.StorageSpec.persistent;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.claim;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.classes;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.difference;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.kraft;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.plan;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.recorded;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.refusal;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.running;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.with;
+import static dev.slipway.kubernetes.internal.difference.TestClusters.zookeeper;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.slipway.core.internal.write.PartitionSync;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.KraftSpec;
+import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.internal.apply.VolumeMove;
+import dev.slipway.kubernetes.internal.apply.VolumeMoves;
+import dev.slipway.kubernetes.internal.replica.MoveSafety;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class VolumeMoveCheckTest {
+
+  private static final StorageSpec FIXED = persistent("1Gi", "fixed");
+
+  private static VolumeMoves moves(ClusterSpec before, ClusterSpec next) {
+    return difference(next, running(before), classes()).volumeMoves();
+  }
+
+  private static String possible(ClusterSpec before, UnaryOperator<ClusterSpec.Builder> change) {
+    ClusterSpec next = change.apply(before.toBuilder()).build();
+    return refusal(() -> VolumeMoveCheck.requirePossible(plan(next), moves(before, next)));
+  }
+
+  private static String ofBrokers(ClusterSpec before, StorageSpec storage) {
+    return possible(before, spec -> spec.kafka(kafka -> kafka.storage(storage)));
+  }
+
+  @Test
+  void needsConsentUntilMoveHasBegun() {
+    ClusterSpec next = with(combined(3), kafka -> kafka.storage(FIXED));
+    List<HasMetadata> begun =
+        recorded(
+            AnnotationKey.MOVING_VOLUMES, "orders-broker/fixed/1073741824", running(combined(3)));
+
+    assertThat(refusal(() -> VolumeMoveCheck.requireBegun("orders", moves(combined(3), next))))
+        .startsWith("UNSUPPORTED_CHANGE")
+        .contains(
+            "from 1Gi of the default class to 1Gi of class fixed",
+            "deployApproved(...)",
+            "deleteEmptiedVolumes()");
+    assertThat(
+            refusal(
+                () ->
+                    VolumeMoveCheck.requireBegun("orders", difference(next, begun).volumeMoves())))
+        .isEmpty();
+  }
+
+  @Test
+  void needsOtherNodesThatKeepData() {
+    assertThat(
+            List.of(
+                ofBrokers(zookeeper(1, 2), FIXED),
+                ofBrokers(combined(3), FIXED),
+                possible(
+                    zookeeper(3, 1), spec -> spec.zookeeper(servers -> servers.storage(FIXED))),
+                possible(
+                    kraft(3, 1), spec -> spec.kraft(controllers -> controllers.storage(FIXED)))))
+        .containsOnly("");
+    assertThat(ofBrokers(kraft(3, 1), FIXED))
+        .startsWith("UNSUPPORTED_CHANGE")
+        .contains("deploy 2 brokers");
+    assertThat(ofBrokers(combined(1), FIXED)).contains("deploy 3 brokers");
+    assertThat(ofBrokers(with(combined(1), kafka -> kafka.version("3.8.1")), FIXED))
+        .contains("restore a backup");
+    assertThat(possible(kraft(1, 3), spec -> spec.kraft(controllers -> controllers.storage(FIXED))))
+        .contains("deploy 3 controllers");
+    assertThat(possible(zookeeper(1, 3), spec -> spec.zookeeper(servers -> servers.storage(FIXED))))
+        .contains("migrate to kraft(...)");
+  }
+
+  @Test
+  void refusesStaticVolumesAndMigration() {
+    assertThat(ofBrokers(combined(3), persistent("1Gi", "local"))).contains("No provisioner");
+    assertThat(ofBrokers(with(combined(3), kafka -> kafka.storage(FIXED)), persistent("1Gi", "")))
+        .contains("No provisioner");
+    ClusterSpec migrating =
+        zookeeper(3, 3).toBuilder()
+            .migration(
+                new MigrationSpec(
+                    KraftSpec.builder().controllers(1).build(), MigrationSpec.Phase.CONTROLLERS))
+            .build();
+    assertThat(ofBrokers(migrating, FIXED)).contains("migrates to KRaft");
+  }
+
+  @Test
+  void namesDataThatDoesntFitAndTopicsThatWouldStop() {
+    VolumeMove move =
+        moves(combined(3), with(combined(3), kafka -> kafka.storage(FIXED))).open().get(0);
+    MoveSafety large = safety(900L << 20, 1);
+    MoveSafety strict = safety(800L << 20, 2);
+
+    assertThat(refusal(() -> VolumeMoveCheck.requireSafe("orders", move, large, Set.of())))
+        .contains("orders-broker-2 needs 900 MiB", "at least 1126Mi")
+        .doesNotContain("orders-broker-0");
+    assertThat(refusal(() -> VolumeMoveCheck.requireSafe("orders", move, strict, Set.of())))
+        .contains("min.insync.replicas: ledger");
+    assertThat(refusal(() -> VolumeMoveCheck.requireSafe("orders", move, strict, Set.of("ledger"))))
+        .isEmpty();
+  }
+
+  @Test
+  void needsSpaceForSecondReplicasOnPresentVolumes() {
+    List<HasMetadata> objects = running(combined(3));
+    VolumeMove move =
+        moves(combined(3), with(combined(3), kafka -> kafka.storage(persistent("9Gi", "fixed"))))
+            .open()
+            .get(0);
+    List<PersistentVolumeClaim> claims =
+        IntStream.range(0, 3).mapToObj(id -> claim("orders-broker-" + id, objects)).toList();
+    LongFunction<Optional<String>> check =
+        mebibytes ->
+            VolumeMoveCheck.whyNoSpace(
+                move,
+                move.workload().nodes().get(0),
+                new MoveSafety(
+                    List.of(
+                        new PartitionSync(
+                            new PartitionReplicas("single", 0, List.of(0), mebibytes << 20),
+                            Set.of(0),
+                            1))),
+                claims);
+
+    assertThat(refusal(() -> VolumeMoveCheck.requireNone("orders", "node", check.apply(800))))
+        .isEmpty();
+    assertThat(refusal(() -> VolumeMoveCheck.requireNone("orders", "node", check.apply(900))))
+        .contains(
+            "UNSUPPORTED_CHANGE",
+            "node keeps its volume",
+            "broker 1 may lack the space for second replicas of single");
+  }
+
+  private static MoveSafety safety(long bytes, int minimum) {
+    return new MoveSafety(
+        List.of(
+            new PartitionSync(
+                new PartitionReplicas("ledger", 0, List.of(1, 2), bytes), Set.of(1, 2), minimum)));
+  }
+}
