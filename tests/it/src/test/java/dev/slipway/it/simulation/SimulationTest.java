@@ -130,6 +130,12 @@ class SimulationTest {
   }
 
   @Test
+  void continuesMoveThatIsKilledAfterLastPod() {
+    Case one = new Case(Pair.OTHER_VOLUMES, Layout.COMBINED, Condition.HEALTHY, Fault.NONE);
+    CASES.run(CASES.killedAfterLast("pods/", one));
+  }
+
+  @Test
   void continuesChangeThatIsKilledAfterRemovalOfSettings() {
     Case one = new Case(Pair.REMOVED_SETTINGS, Layout.DEDICATED, Condition.HEALTHY, Fault.NONE);
 

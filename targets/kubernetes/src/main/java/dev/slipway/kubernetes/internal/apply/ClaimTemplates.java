@@ -51,6 +51,12 @@ public record ClaimTemplates(KubernetesWriter writer, Applier applier, ProgressT
         .build();
   }
 
+  /** Checks whether the templates of a StatefulSet name a Kubernetes node. */
+  public static boolean nameNode(StatefulSet set) {
+    return VolumeExpansion.templates(set.getSpec()).stream()
+        .anyMatch(template -> template.getMetadata().getAnnotations().containsKey(SELECTED_NODE));
+  }
+
   /** Returns a copy of a template whose claims get their volumes for a Kubernetes node. */
   public static PersistentVolumeClaim forNode(PersistentVolumeClaim template, String node) {
     return template

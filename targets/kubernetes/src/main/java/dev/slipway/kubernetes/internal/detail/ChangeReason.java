@@ -31,6 +31,8 @@ public enum ChangeReason {
   SELECTED_NODE("for a moment, its claim template names the Kubernetes node of each new volume"),
   TRIAL_VOLUME(
       "before each node moves, a pod tries a new volume on its Kubernetes node; both are deleted again"),
+  LEFT_SELECTED_NODE(
+      "an interrupted move has left the name of a Kubernetes node in its claim template"),
   LEFT_TRIAL("an interrupted move to other volumes may have left one"),
   SECOND_REPLICAS("single replicas are copied while their broker moves"),
 

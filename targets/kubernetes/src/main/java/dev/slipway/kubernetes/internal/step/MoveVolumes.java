@@ -5,6 +5,7 @@ import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
+import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
@@ -27,6 +28,7 @@ import dev.slipway.kubernetes.internal.write.Effect;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -52,13 +54,32 @@ final class MoveVolumes implements DeploymentStep {
   @Override
   public List<ChangeStep> changes(Difference difference) {
     VolumeMoves moves = difference.volumeMoves();
-    if (moves.isRecorded() && moves.open().isEmpty()) {
-      return DeploymentSteps.step(
-          Kind.REMOVE,
-          "trial volumes",
-          List.of(ChangeItem.of(Action.REMOVE, TRIALS, ChangeReason.LEFT_TRIAL.of())));
+    List<ChangeStep> steps = new ArrayList<>();
+    for (VolumeMove move : moves.all()) {
+      if (!move.claims().isEmpty()) {
+        steps.add(step(difference.rendered().plan(), move));
+      } else if (difference
+          .observed()
+          .like(move.set())
+          .map(StatefulSet.class::cast)
+          .filter(ClaimTemplates::nameNode)
+          .isPresent()) {
+        steps.add(
+            step(
+                move,
+                List.of(
+                    ChangeItem.of(
+                        Action.PATCH, move.set(), ChangeReason.LEFT_SELECTED_NODE.of()))));
+      }
     }
-    return moves.open().stream().map(move -> step(difference.rendered().plan(), move)).toList();
+    if (moves.isRecorded() && moves.open().isEmpty()) {
+      steps.addAll(
+          DeploymentSteps.step(
+              Kind.REMOVE,
+              "trial volumes",
+              List.of(ChangeItem.of(Action.REMOVE, TRIALS, ChangeReason.LEFT_TRIAL.of()))));
+    }
+    return steps;
   }
 
   private static ChangeStep step(ClusterPlan plan, VolumeMove move) {
@@ -81,7 +102,11 @@ final class MoveVolumes implements DeploymentStep {
                       ChangeSubject.node(plan, role, node.name()),
                       ChangeReason.MOVING_NODE.of()));
             });
-    return new ChangeStep(Kind.MOVE_VOLUMES, NameList.noun(role) + "s", items);
+    return step(move, items);
+  }
+
+  private static ChangeStep step(VolumeMove move, List<ChangeItem> items) {
+    return new ChangeStep(Kind.MOVE_VOLUMES, NameList.noun(move.workload().role()) + "s", items);
   }
 
   @Override
