@@ -99,15 +99,7 @@ public record BrokerShutdown(KubernetesWriter writer, ClusterPlan plan, Progress
     return false;
   }
 
-  /**
-   * Waits for the end of a broker that is {@linkplain #stop stopped}, and returns whether it has
-   * ended within its grace period.
-   */
-  public boolean awaitEnd(Pod pod) {
-    return await(pod, StoppedContainer.limit(pod));
-  }
-
-  private boolean await(Pod pod, Duration limit) {
+  private void await(Pod pod, Duration limit) {
     try {
       writer
           .client()
@@ -119,11 +111,9 @@ public record BrokerShutdown(KubernetesWriter writer, ClusterPlan plan, Progress
                       || !StoppedContainer.runs(there),
               Math.max(1, limit.toMillis()),
               TimeUnit.MILLISECONDS);
-      return true;
     } catch (KubernetesClientTimeoutException e) {
       tracker.report(
           "restart", pod.getMetadata().getName() + " is deleted, although its broker still runs");
-      return false;
     }
   }
 }

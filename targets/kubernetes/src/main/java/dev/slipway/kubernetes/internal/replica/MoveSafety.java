@@ -27,25 +27,26 @@ public record MoveSafety(List<PartitionSync> partitions) {
    * replica gets a second one.
    */
   public Set<String> belowMinimum(int broker) {
-    return of(broker)
-        .filter(one -> one.minimum() >= Math.max(2, one.partition().brokers().size()))
-        .map(one -> one.partition().topic())
-        .collect(Collectors.toCollection(TreeSet::new));
+    return names(
+        of(broker).filter(one -> one.minimum() >= Math.max(2, one.partition().brokers().size())));
   }
 
   /** Returns the topics that have a partition only on a broker. */
   public Set<String> onlyOn(int broker) {
-    return of(broker)
-        .filter(one -> one.partition().brokers().size() == 1)
-        .map(one -> one.partition().topic())
-        .collect(Collectors.toCollection(TreeSet::new));
+    return names(singleOn(broker));
   }
 
   /** Returns the topics that a broker has to copy. */
   public Set<String> topics(int broker) {
-    return of(broker)
-        .map(one -> one.partition().topic())
-        .collect(Collectors.toCollection(TreeSet::new));
+    return names(of(broker));
+  }
+
+  private static Set<String> names(Stream<PartitionSync> some) {
+    return some.map(one -> one.partition().topic()).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private Stream<PartitionSync> singleOn(int broker) {
+    return of(broker).filter(one -> one.partition().brokers().size() == 1);
   }
 
   /**
@@ -72,7 +73,7 @@ public record MoveSafety(List<PartitionSync> partitions) {
    * @param volumes the present size of each broker's volume, by its id
    */
   public Optional<Integer> withoutSpaceFor(int broker, Map<Integer, Long> volumes) {
-    long single = sum(of(broker).filter(one -> one.partition().brokers().size() == 1));
+    long single = sum(singleOn(broker));
     return volumes.entrySet().stream()
         .filter(
             other ->

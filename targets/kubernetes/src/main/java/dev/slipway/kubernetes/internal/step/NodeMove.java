@@ -12,6 +12,7 @@ import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
+import dev.slipway.kubernetes.internal.pods.StoppedContainer;
 import dev.slipway.kubernetes.internal.preflight.VolumeMoveCheck;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
@@ -244,8 +245,8 @@ final class NodeMove implements VolumeReplacement {
             && !claim(node).isMarkedForDeletion()
             && shutdown.stop(pod, "accepts records until its claim is deleted");
     replaceTemplate(ClaimTemplates.forNode(move.template(), pod.getSpec().getNodeName()));
-    boolean hasEnded = isStopped && shutdown.awaitEnd(pod);
-    Optional<String> obstacle = whyNotWithout(node);
+    Optional<String> running = isStopped ? whyNotLeft(node, pod) : Optional.empty();
+    Optional<String> obstacle = whyNotWithout(node).or(() -> running);
     if (!isSame(pod, context().client().resource(pod).get())) {
       replaceTemplate(move.template());
       throw stopped(node, "its pod was replaced meanwhile");
@@ -261,12 +262,7 @@ final class NodeMove implements VolumeReplacement {
         .annotations()
         .write(AnnotationKey.GIVEN_UP_CLAIM, Set.of(claim(node).getMetadata().getUid()));
     writer.delete(claim(node));
-    if (hasEnded) {
-      // Its kubelet has reported the end of the broker, so there is nothing to wait for.
-      writer.delete(pod, 0);
-    } else {
-      writer.delete(pod);
-    }
+    writer.delete(pod);
     rollout
         .pods()
         .readiness()
@@ -275,10 +271,34 @@ final class NodeMove implements VolumeReplacement {
     replaceTemplate(move.template());
   }
 
+  /**
+   * Waits until Kafka no longer lists a stopped broker, and returns the reason if it still does. A
+   * kubelet reports the end of the container some seconds later.
+   */
+  private Optional<String> whyNotLeft(NodePlan broker, Pod pod) {
+    return Deadline.exact(StoppedContainer.limit(pod))
+        .poll(
+            INTERVAL,
+            () -> {
+              try (ClusterAdmin admin = rollout.access().admin()) {
+                return Optional.of("its broker doesn't stop")
+                    .filter(reason -> admin.replicas().racks().containsKey(broker.id()));
+              } catch (IllegalStateException e) {
+                return Optional.of(String.valueOf(e.getMessage()));
+              }
+            },
+            reason -> reason.isEmpty() || whyNotReady(others(broker)).isPresent());
+  }
+
+  private List<String> others(NodePlan node) {
+    return PodNames.nodes(rollout.plan()).stream()
+        .filter(name -> !name.equals(node.name()))
+        .toList();
+  }
+
   /** Returns the reason why the other nodes can't take the place of one. */
   private Optional<String> whyNotWithout(NodePlan node) {
-    List<String> others =
-        PodNames.nodes(rollout.plan()).stream().filter(name -> !name.equals(node.name())).toList();
+    List<String> others = others(node);
     return Deadline.exact(HANDOVER)
         .poll(
             INTERVAL,
