@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
@@ -138,9 +140,16 @@ final class GuardTimes {
     settings.put("batch.size", 0);
     try (KafkaProducer<byte[], byte[]> producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-      for (int number = 0; number < count; number++) {
-        Future<?> unused = producer.send(new ProducerRecord<>(topic.apply(number), new byte[100]));
+      List<Future<RecordMetadata>> sent =
+          IntStream.range(0, count)
+              .mapToObj(
+                  number -> producer.send(new ProducerRecord<>(topic.apply(number), new byte[100])))
+              .toList();
+      for (Future<RecordMetadata> acknowledgement : sent) {
+        acknowledgement.get();
       }
+    } catch (ExecutionException | InterruptedException e) {
+      throw new IllegalStateException("A record was not acknowledged.", e);
     }
   }
 
