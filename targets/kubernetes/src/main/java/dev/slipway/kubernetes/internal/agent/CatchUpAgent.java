@@ -94,6 +94,7 @@ public final class CatchUpAgent {
       Path file = Path.of(command.split(" ", -1)[1]);
       CatchUpAgent agent = new CatchUpAgent(Path.of(marker), read(file));
       new VolumeGuard(agent, file, agent.marker).await();
+      QuorumStateFile.discardIfUnusable(agent.settings);
       Files.writeString(agent.marker, "it is not checked yet\n");
       Thread thread = new Thread(agent::run, "slipway-catch-up");
       thread.setDaemon(true);

@@ -79,6 +79,7 @@ public final class NodeAgent {
           "PeerAddresses",
           "Peers",
           "QuorumProbe",
+          "QuorumStateFile",
           "RemotePeers",
           "ReplicaLogClient",
           "RequestWriter",
