@@ -1,27 +1,33 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.embedded.internal.bundle.ServerCatalog;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
- * A program that calls {@link EmbeddedTarget#prepareArchive()}, for building images of machines
- * that run tests.
- *
- * <p>Run it with the JDK of the tests, once for each version of Kafka.
+ * A program that calls {@link EmbeddedTarget#prepareArchive(String)} for each Kafka server on the
+ * class path, for building images of machines that run tests. Run it with the JDK of the tests.
  */
 public final class PrepareArchive {
   private PrepareArchive() {}
 
   /**
-   * Unpacks the server jars, creates their class-data archive, and prints its path.
+   * Unpacks the server jars, creates their class-data archives, and prints the path of each.
    *
    * @param args the folder for {@link EmbeddedTarget#cacheIn}, if unspecified the user's cache;
-   *     then the version of Kafka, if unspecified {@value KafkaSpec#DEFAULT_VERSION}
+   *     then the version of Kafka, if unspecified all versions, oldest first
    */
   public static void main(String[] args) {
-    EmbeddedTarget target = EmbeddedTarget.create();
-    System.out.println(
-        (args.length == 0 ? target : target.cacheIn(Path.of(args[0])))
-            .prepareArchive(args.length < 2 ? KafkaSpec.DEFAULT_VERSION : args[1]));
+    EmbeddedTarget target =
+        args.length == 0
+            ? EmbeddedTarget.create()
+            : EmbeddedTarget.create().cacheIn(Path.of(args[0]));
+    List<String> versions =
+        args.length < 2 ? ServerCatalog.of(List.of()).kafkaVersions() : List.of(args[1]);
+    // Without a server, the attempt names the missing artifact.
+    for (String version : versions.isEmpty() ? List.of(KafkaSpec.DEFAULT_VERSION) : versions) {
+      System.out.println(target.prepareArchive(version));
+    }
   }
 }

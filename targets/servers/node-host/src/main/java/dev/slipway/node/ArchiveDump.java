@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -32,14 +33,24 @@ public final class ArchiveDump {
 
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
+  /** The exit codes of a process that was ended by SIGINT, SIGKILL or SIGTERM. */
+  private static final Set<Integer> ENDED_BY_OTHERS = Set.of(130, 137, 143);
+
   private final Path folder;
   private final String name;
   private final Path java;
   private final Path classList;
   private final List<String> jvmOptions;
+  private final Duration limit;
 
-  private ArchiveDump(
-      Path folder, String name, Path java, Path classList, List<String> jvmOptions) {
+  ArchiveDump(
+      Path folder,
+      String name,
+      Path java,
+      Path classList,
+      List<String> jvmOptions,
+      Duration limit) {
+    this.limit = limit;
     this.folder = folder;
     this.name = name;
     this.java = java;
@@ -50,7 +61,7 @@ public final class ArchiveDump {
   /**
    * Creates an archive, {@code <name>-<CRC-32>.jsa}, unless it exists. The exit code is 0 if it
    * exists at the end. If the JVM could not create it, the output of the JVM is in {@code
-   * <name>.failed}.
+   * <name>.failed}. A JVM that ran out of time or was killed leaves no such file.
    *
    * @param args first {@code wait}, or a duration. With {@code wait}, the program waits for another
    *     process that is creating the archive. With a duration, it ends if there is such a process;
@@ -65,7 +76,8 @@ public final class ArchiveDump {
             args[2],
             Path.of(args[3]),
             Path.of(args[4]),
-            List.of(args).subList(5, args.length));
+            List.of(args).subList(5, args.length),
+            LIMIT);
     boolean isThere =
         args[0].equals("wait") ? dump.waitForOthers() : dump.leaveToOthers(Duration.parse(args[0]));
     System.exit(isThere ? 0 : 1);
@@ -111,7 +123,7 @@ public final class ArchiveDump {
     TimeUnit.MILLISECONDS.timedJoin(reader, limit.toMillis());
   }
 
-  private boolean run() throws IOException, InterruptedException {
+  boolean run() throws IOException, InterruptedException {
     delete("*.part");
     return isThere() || make();
   }
@@ -126,14 +138,25 @@ public final class ArchiveDump {
     Path part = part("jsa");
     Path output = part("log");
     try {
-      if (runJava(output, "-Xshare:dump", "-XX:SharedClassListFile=" + classList, sharing(part))
-          // The JVM makes it read-only, and Windows deletes no such file.
-          && part.toFile().setWritable(true)
-          && runJava(output, "-Xshare:on", sharing(part), "-version")) {
+      Result result =
+          runJava(output, "-Xshare:dump", "-XX:SharedClassListFile=" + classList, sharing(part));
+      if (result == Result.SUCCEEDED) {
+        // The JVM makes it read-only, and Windows deletes no such file.
+        result =
+            part.toFile().setWritable(true)
+                ? runJava(output, "-Xshare:on", sharing(part), "-version")
+                : Result.FAILED;
+      }
+      if (result == Result.SUCCEEDED) {
         publish(part);
         return true;
       }
-      Files.move(output, folder.resolve(name + ".failed"), StandardCopyOption.REPLACE_EXISTING);
+      Path failure = folder.resolve(name + ".failed");
+      if (result == Result.FAILED) {
+        Files.move(output, failure, StandardCopyOption.REPLACE_EXISTING);
+      } else {
+        Files.deleteIfExists(failure);
+      }
       return false;
     } finally {
       Files.deleteIfExists(part);
@@ -174,7 +197,7 @@ public final class ArchiveDump {
     return "-XX:SharedArchiveFile=" + file;
   }
 
-  private boolean runJava(Path output, String... options) throws IOException, InterruptedException {
+  private Result runJava(Path output, String... options) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(java.toString());
     command.addAll(jvmOptions);
@@ -187,10 +210,20 @@ public final class ArchiveDump {
     Thread ending = new Thread(process::destroyForcibly);
     Runtime.getRuntime().addShutdownHook(ending);
     try {
-      return process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) && process.exitValue() == 0;
+      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)
+          || ENDED_BY_OTHERS.contains(process.exitValue())) {
+        return Result.UNFINISHED;
+      }
+      return process.exitValue() == 0 ? Result.SUCCEEDED : Result.FAILED;
     } finally {
       process.destroyForcibly();
       Runtime.getRuntime().removeShutdownHook(ending);
     }
+  }
+
+  private enum Result {
+    SUCCEEDED,
+    FAILED,
+    UNFINISHED
   }
 }

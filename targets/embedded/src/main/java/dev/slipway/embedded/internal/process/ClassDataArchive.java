@@ -255,15 +255,14 @@ public final class ClassDataArchive {
   }
 
   private IllegalStateException notMade() {
-    String output;
+    String cause;
     try {
-      output = Files.readString(failure());
+      cause = "; output of the JVM: " + Files.readString(failure());
     } catch (IOException e) {
-      output = "none";
+      cause =
+          ", since the JVM was killed or needed more than five minutes.\n  fix: try again when the machine is less busy";
     }
-    return new IllegalStateException(
-        "No class-data archive could be created in %s; output of the JVM: %s"
-            .formatted(folder, output));
+    return new IllegalStateException("No class-data archive could be created in " + folder + cause);
   }
 
   /**
