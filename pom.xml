@@ -20,6 +20,8 @@
 
   <modules>
     <module>bom</module>
+    <module>defaults/libraries</module>
+    <module>defaults/clients</module>
     <module>core</module>
     <module>dsl</module>
     <module>exposure</module>
@@ -58,6 +60,7 @@
     <apiguardian.version>1.1.2</apiguardian.version>
     <fabric8.version>7.9.0</fabric8.version>
     <immutables.version>2.12.2</immutables.version>
+    <jackson-annotations.version>2.21</jackson-annotations.version>
     <jackson.version>2.21.9</jackson.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- The newest that fits into a ConfigMap. -->
@@ -293,6 +296,22 @@
         <artifactId>scala-library</artifactId>
         <version>${scala.version}</version>
       </dependency>
+      <!-- The compression libraries of the server artifacts, which are later than those that kafka-clients names. -->
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.11.4</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>1.5.7-28</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>1.1.10.12</version>
+      </dependency>
       <!-- The higher version, if Kafka and ZooKeeper require different ones. -->
       <dependency>
         <groupId>org.scala-lang</groupId>
@@ -521,6 +540,8 @@
                 <failOnWarning>true</failOnWarning>
                 <ignoredUnusedDeclaredDependencies>
                   <dependency>org.immutables:value</dependency>
+                  <!-- They bring users the libraries that modules declare as provided. -->
+                  <dependency>dev.slipway:slipway-default-*</dependency>
                   <dependency>org.junit.jupiter:junit-jupiter</dependency>
                   <!-- Nests the server jars for tests that an IDE starts. -->
                   <dependency>dev.slipway:slipway-test-support</dependency>
@@ -823,7 +844,7 @@
         </file>
       </activation>
       <dependencyManagement>
-        <!-- A later release than Kafka names. The BOM has those of the compression libraries. -->
+        <!-- A later release than Kafka names. -->
         <dependencies>
           <dependency>
             <groupId>org.bitbucket.b_c</groupId>
@@ -970,6 +991,76 @@
                     <include>META-INF/LICENSE</include>
                     <include>META-INF/NOTICE</include>
                   </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A module in defaults has no classes. Gradle reads its file module.json in place of its POM. -->
+      <id>default-versions</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/resources/module.json</exists>
+        </file>
+      </activation>
+      <build>
+        <resources>
+          <resource>
+            <directory>src/main/resources</directory>
+            <targetPath>META-INF/${project.artifactId}</targetPath>
+            <filtering>true</filtering>
+          </resource>
+        </resources>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.0</version>
+            <executions>
+              <execution>
+                <id>gradle-metadata</id>
+                <goals>
+                  <goal>attach-artifact</goal>
+                </goals>
+                <configuration>
+                  <artifacts>
+                    <artifact>
+                      <file>${project.build.outputDirectory}/META-INF/${project.artifactId}/module.json</file>
+                      <type>module</type>
+                    </artifact>
+                  </artifacts>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>declared-is-used</id>
+                <configuration>
+                  <skip>true</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <!-- Maven Central requires a javadoc jar. -->
+              <execution>
+                <id>documentation</id>
+                <phase>${phase.archives}</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
                 </configuration>
               </execution>
             </executions>

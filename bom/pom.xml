@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
 
   <name>Slipway BOM</name>
-  <description>The versions of all published modules, of istio-model, and of Kafka's compression libraries.</description>
+  <description>The versions of all published modules, and of istio-model.</description>
 
   <licenses>
     <license>
@@ -146,27 +146,21 @@
         <artifactId>slipway-junit5</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
+        <artifactId>slipway-default-libraries</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.slipway</groupId>
+        <artifactId>slipway-default-clients</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- The version of slipway-mesh-istio, for projects that name this dependency without one. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>istio-model</artifactId>
         <version>7.5.2</version>
-      </dependency>
-      <!-- The compression libraries of the server artifacts, which are later than those that kafka-clients names. -->
-      <dependency>
-        <groupId>at.yawk.lz4</groupId>
-        <artifactId>lz4-java</artifactId>
-        <version>1.11.4</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.luben</groupId>
-        <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-28</version>
-      </dependency>
-      <dependency>
-        <groupId>org.xerial.snappy</groupId>
-        <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

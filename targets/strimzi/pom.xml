@@ -50,6 +50,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>
@@ -62,6 +63,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
@@ -108,11 +110,11 @@
       <artifactId>slipway-tls</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only tests name its classes. The scope test would keep it from users, who need it for slipway-verify. -->
+    <!-- Only tests name its classes. The compiler needs them for slipway-verify. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <scope>runtime</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -112,7 +112,7 @@ public final class PlanJson {
       tree.remove(EXPOSED_PORTS);
     }
     if (tree.path(QUORUM).path(MEMBERS).isEmpty()) {
-      tree.withObjectProperty(QUORUM).remove(MEMBERS);
+      tree.withObject("/" + QUORUM).remove(MEMBERS);
     }
     tree.path(WORKLOADS).forEach(WorkloadDocument::shorten);
     nodes(tree).forEach(node -> node.path(CONFIG).path(SETTINGS).forEach(PlanJson::withhold));
@@ -216,9 +216,9 @@ public final class PlanJson {
     tree.set(SPEC, specs.mapper().valueToTree(spec));
     tree.putArray(WARNINGS);
     // These are omitted if they are empty, and documents of earlier versions never have them.
-    tree.withArrayProperty(EXPOSED_PORTS);
+    tree.withArray("/" + EXPOSED_PORTS);
     if (tree.path(QUORUM) instanceof ObjectNode quorum && quorum.has("voters")) {
-      quorum.withArrayProperty(MEMBERS);
+      quorum.withArray("/" + MEMBERS);
     }
     try {
       List<WorkloadDocument> workloads =

@@ -37,7 +37,7 @@ final class ZnodeChanges {
       case TOPIC -> {
         if (value.isPresent()) {
           edit(znode).put("version", 3).put("topic_id", value.get());
-          edit(MetadataEntry.CONFIG + "topics/" + entry.name()).withObjectProperty("config");
+          edit(MetadataEntry.CONFIG + "topics/" + entry.name()).withObject("/config");
         } else {
           delete(znode);
           delete(MetadataEntry.CONFIG + "topics/" + entry.name());
@@ -56,7 +56,7 @@ final class ZnodeChanges {
         }
       }
       case CONFIG -> {
-        ObjectNode config = edit(znode).withObjectProperty("config");
+        ObjectNode config = edit(znode).withObject("/config");
         value.ifPresentOrElse(
             text -> config.put(entry.field().get(0), text),
             () -> config.remove(entry.field().get(0)));
@@ -67,7 +67,7 @@ final class ZnodeChanges {
 
   private static void putReplicas(ObjectNode topic, String partition, JsonNode lists) {
     for (int i = 0; i < REPLICAS.size(); i++) {
-      ObjectNode partitions = topic.withObjectProperty(REPLICAS.get(i));
+      ObjectNode partitions = topic.withObject("/" + REPLICAS.get(i));
       if (lists.path(i).isEmpty()) {
         partitions.remove(partition);
       } else {

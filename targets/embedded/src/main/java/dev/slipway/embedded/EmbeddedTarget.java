@@ -5,6 +5,7 @@ import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.facts.Feature;
 import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.internal.time.Timeout;
+import dev.slipway.core.internal.version.LibraryVersions;
 import dev.slipway.core.internal.warning.WarningLog;
 import dev.slipway.core.migration.KraftMigration;
 import dev.slipway.core.migration.Rehearsal;
@@ -525,6 +526,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   private EmbeddedDeployment deployExactly(ClusterSpec spec) {
+    LibraryVersions.warnOnce();
     return FolderMigration.of(spec, options)
         .map(migration -> migration.run(warningLog()))
         .orElseGet(

@@ -12,14 +12,12 @@ import dev.slipway.testkit.TestClient;
 import dev.slipway.testkit.TestTopic;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,25 +29,9 @@ class ConnectTest {
       ClusterExtension.of(cluster().kraft().kafka(1).secured(security -> {}))
           .with(
               KafkaConnect.service()
-                  .plugins(plugins())
+                  .plugins(Path.of("target", "plugins"))
                   .setting("config.providers", "echo")
                   .setting("config.providers.echo.class", Echo.class.getName()));
-
-  /** Returns a folder with one plug-in, which consists of one class. */
-  private static Path plugins() {
-    Path plugins = Path.of("target", "plugins");
-    try (InputStream compiled = Echo.class.getResourceAsStream("Echo.class")) {
-      Path file = Files.createDirectories(plugins.resolve("echo/consumer")).resolve("Echo.class");
-      Files.write(file, compiled.readAllBytes());
-      Files.writeString(
-          Files.createDirectories(plugins.resolve("echo/META-INF/services"))
-              .resolve(ConfigProvider.class.getName()),
-          Echo.class.getName());
-      return plugins;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
   @Test
   void copiesFile(

@@ -88,6 +88,24 @@ class ConsumersTest {
   }
 
   @Test
+  void buildsConnectorAsManualSays() throws Exception {
+    String page = Files.readString(Path.of("../../docs/services.md"));
+
+    assertThat(Files.readString(Path.of("projects/connect/pom.xml")))
+        .containsIgnoringWhitespaces(
+            page.substring(page.indexOf("<plugin>"), page.lastIndexOf("</plugin>")));
+  }
+
+  @Test
+  @Repeat
+  @Tag("thorough")
+  void keepsOldLibrariesWithAndWithoutBom() throws Exception {
+    ConsumerProject project = new ConsumerProject("old-libraries");
+    project.test();
+    project.test("-Pbom");
+  }
+
+  @Test
   @Repeat
   @Tag("cluster")
   @ResourceLock(ORDER_SERVICE)

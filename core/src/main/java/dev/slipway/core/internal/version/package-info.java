@@ -1,4 +1,4 @@
-/** Finds and compares the versions of servers. */
+/** Finds and compares the versions of servers and libraries. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {

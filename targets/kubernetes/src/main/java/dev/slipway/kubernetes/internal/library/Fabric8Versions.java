@@ -1,17 +1,13 @@
 package dev.slipway.kubernetes.internal.library;
 
+import dev.slipway.core.internal.version.Artifact;
+import dev.slipway.core.internal.version.LibraryVersions;
 import dev.slipway.core.internal.version.Version;
 import dev.slipway.core.problem.OldLibraryException;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Stream;
 
 /** Checks the versions of fabric8's artifacts on the class path, which a build may have mixed. */
@@ -41,6 +37,7 @@ public final class Fabric8Versions {
    * @throws OldLibraryException if an artifact is too old for Slipway, or for another artifact
    */
   public static void require(String... models) {
+    LibraryVersions.warnOnce();
     require(
         KubernetesClient.class.getClassLoader(),
         io.fabric8.kubernetes.client.Version.clientVersion(),
@@ -60,8 +57,10 @@ public final class Fabric8Versions {
     Stream.concat(OTHERS.stream(), models.stream())
         .forEach(name -> Artifact.find(loader, GROUP, name).ifPresent(artifacts::add));
     for (Artifact artifact : artifacts) {
-      artifact.require(
-          MIN_VERSION, "import io.fabric8:kubernetes-client-bom in a version from 7.5 to 8.0");
+      require(
+          artifact,
+          MIN_VERSION,
+          "import io.fabric8:kubernetes-client-bom in a version from 7.5 to 8.0");
     }
     Artifact newest = artifacts.stream().max(Comparator.comparing(Artifact::version)).orElse(null);
     if (newest == null || newest.version().major() < WITH_JACKSON_3) {
@@ -69,7 +68,8 @@ public final class Fabric8Versions {
     }
     String reason = "this version doesn't work with " + newest.name() + " " + newest.text();
     for (Artifact artifact : artifacts) {
-      artifact.require(
+      require(
+          artifact,
           new Version(newest.version().major(), 0, 0),
           reason
               + ", so import io.fabric8:kubernetes-client-bom of that version before slipway-bom");
@@ -77,45 +77,20 @@ public final class Fabric8Versions {
     Artifact.find(loader, "com.fasterxml.jackson.core", "jackson-annotations")
         .ifPresent(
             annotations ->
-                annotations.require(
+                require(
+                    annotations,
                     MIN_ANNOTATIONS,
                     reason + ", so set a later version in the dependency management"));
   }
 
-  /**
-   * An artifact on the class path.
-   *
-   * @param text the version with its suffix, such as {@code 7.5.2.redhat-00001}
-   */
-  private record Artifact(String name, String text, Version version, String place) {
-    static Optional<Artifact> of(String name, String text, String place) {
-      return Version.of(text.replaceFirst("^(\\d+\\.\\d+).*", "$1"))
-          .map(version -> new Artifact(name, text, version, place));
-    }
-
-    static Optional<Artifact> find(ClassLoader loader, String group, String name) {
-      String descriptor = "META-INF/maven/" + group + "/" + name + "/pom.properties";
-      URL url = loader.getResource(descriptor);
-      if (url == null) {
-        return Optional.empty();
-      }
-      Properties properties = new Properties();
-      try (InputStream file = url.openStream()) {
-        properties.load(file);
-      } catch (IOException e) {
-        throw new UncheckedIOException(url + ": can't be read", e);
-      }
-      return of(
-          group + ":" + name,
-          properties.getProperty("version", ""),
-          url.toString().replaceAll("^jar:|!?/META-INF/maven/.*", ""));
-    }
-
-    void require(Version minVersion, String fix) {
-      if (version.compareTo(minVersion) < 0) {
-        throw new OldLibraryException(
-            name, text, minVersion.major() + "." + minVersion.minor(), place, fix);
-      }
+  private static void require(Artifact artifact, Version minVersion, String fix) {
+    if (artifact.version().compareTo(minVersion) < 0) {
+      throw new OldLibraryException(
+          artifact.name(),
+          artifact.text(),
+          minVersion.major() + "." + minVersion.minor(),
+          artifact.place(),
+          fix);
     }
   }
 }

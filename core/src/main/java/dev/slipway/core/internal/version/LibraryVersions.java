@@ -1,0 +1,81 @@
+package dev.slipway.core.internal.version;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/**
+ * Names the libraries of the application that Slipway doesn't support. A cluster starts
+ * nevertheless, since many tests use no function that needs them.
+ */
+public final class LibraryVersions {
+  private static final String JACKSON = "com.fasterxml.jackson.core";
+  private static final String JACKSON_BOM =
+      "import com.fasterxml.jackson:jackson-bom of 2.15 or later";
+  private static final Version MIN_JACKSON = new Version(2, 15, 0);
+  private static final Version MIN_CLIENTS = new Version(3, 1, 0);
+
+  /** The release of Confluent Platform that has {@link #MIN_CLIENTS}. */
+  private static final Version MIN_CONFLUENT = new Version(7, 1, 0);
+
+  private static final Version MIN_SLF4J = new Version(1, 7, 0);
+  private static final AtomicBoolean IS_CHECKED = new AtomicBoolean();
+
+  private LibraryVersions() {}
+
+  /** Logs the warnings at the first call. It doesn't use SLF4J, which may have no provider. */
+  public static void warnOnce() {
+    if (!IS_CHECKED.getAndSet(true)) {
+      for (String warning : warnings(LibraryVersions.class.getClassLoader())) {
+        System.getLogger(LibraryVersions.class.getName()).log(System.Logger.Level.WARNING, warning);
+      }
+    }
+  }
+
+  static List<String> warnings(ClassLoader loader) {
+    List<String> warnings = new ArrayList<>();
+    Artifact.read(loader, "org.apache.kafka:kafka-clients", "kafka/kafka-version.properties")
+        .flatMap(
+            clients ->
+                below(
+                    clients,
+                    clients.text().matches(".*-(ccs|ce)") ? MIN_CONFLUENT : MIN_CLIENTS,
+                    "upgrade it; injected clients and verify() fail with this version"))
+        .ifPresent(warnings::add);
+    Artifact.find(loader, "org.slf4j", "slf4j-api")
+        .flatMap(api -> below(api, MIN_SLF4J, "upgrade it"))
+        .ifPresent(warnings::add);
+    Optional<Artifact> databind = Artifact.find(loader, JACKSON, "jackson-databind");
+    databind.flatMap(found -> below(found, MIN_JACKSON, JACKSON_BOM)).ifPresent(warnings::add);
+    // jackson-databind needs at least its own version of the other parts.
+    databind.ifPresent(
+        found ->
+            Stream.of("jackson-core", "jackson-annotations")
+                .flatMap(name -> Artifact.find(loader, JACKSON, name).stream())
+                .flatMap(
+                    part ->
+                        below(
+                            part,
+                            found.version(),
+                            JACKSON_BOM + ", since jackson-databind has " + found.text())
+                            .stream())
+                .forEach(warnings::add));
+    return warnings;
+  }
+
+  private static Optional<String> below(Artifact artifact, Version min, String fix) {
+    return artifact.version().compareTo(min) >= 0
+        ? Optional.empty()
+        : Optional.of(
+            "Slipway doesn't support %s %s in %s (expected: %d.%d or later)\n  fix: %s"
+                .formatted(
+                    artifact.name(),
+                    artifact.text(),
+                    artifact.place(),
+                    min.major(),
+                    min.minor(),
+                    fix));
+  }
+}
