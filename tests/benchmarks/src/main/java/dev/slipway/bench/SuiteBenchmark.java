@@ -3,12 +3,16 @@ package dev.slipway.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * Measures a test suite with an annotation of Slipway and with Spring's, each in a new JVM, in
@@ -26,12 +30,15 @@ public final class SuiteBenchmark {
    *
    * @param dirties the annotation that dirties contexts; empty for none
    * @param tests the base class with the tests of each class; empty for the usual mix
+   * @param suites the number of JVMs that run the suite at the same time
    */
-  private record Row(String name, String annotation, int classes, String dirties, String tests) {}
+  private record Row(
+      String name, String annotation, int classes, String dirties, String tests, int suites) {}
 
   private static final List<Row> ROWS =
       List.of(
-          new Row("EmbeddedKafka, 20, each dirtied", MOVED, 20, DIRTIES, ""),
+          new Row("EmbeddedKafka, 20, each dirtied", MOVED, 20, DIRTIES, "", 1),
+          new Row("EmbeddedKafka, 20, each dirtied, two suites at once", MOVED, 20, DIRTIES, "", 2),
           new Row(
               "EmbeddedKafka, 5 with 10 tests each, dirtied after each test",
               MOVED,
@@ -40,10 +47,11 @@ public final class SuiteBenchmark {
                   + "(classMode = "
                   + DIRTIES.substring(1)
                   + ".ClassMode.AFTER_EACH_TEST_METHOD)",
-              "TenTests"),
-          new Row("SlipwayKafka, 20, dirtied", SHARED, 20, DIRTIES, ""),
-          new Row("SlipwayKafka, 100, dirtied", SHARED, 100, DIRTIES, ""),
-          new Row("SlipwayKafka, 20, cached", SHARED, 20, "", ""));
+              "TenTests",
+              1),
+          new Row("SlipwayKafka, 20, dirtied", SHARED, 20, DIRTIES, "", 1),
+          new Row("SlipwayKafka, 100, dirtied", SHARED, 100, DIRTIES, "", 1),
+          new Row("SlipwayKafka, 20, cached", SHARED, 20, "", "", 1));
   private static final long SAMPLE_MILLIS = 250;
 
   private final Path sources;
@@ -55,10 +63,10 @@ public final class SuiteBenchmark {
   }
 
   /**
-   * The time of a JVM from its launch to its end, and the peak of the resident memory of all its
-   * processes.
+   * The time from the launch of JVMs to the end of the last one, with the processor time and the
+   * peak of the resident memory of all their processes.
    */
-  private record Run(double seconds, double mebibytes) {}
+  private record Run(double seconds, double processorSeconds, double mebibytes) {}
 
   /** Runs the benchmark, with the arguments of {@link StartBenchmark}. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -70,11 +78,13 @@ public final class SuiteBenchmark {
 
     benchmark.run(List.of(jdk("java"), "-cp", arguments[3], "dev.slipway.embedded.PrepareArchive"));
     System.out.println(
-        "| classes | Spring s | Slipway s | ratio | Spring MiB | Slipway MiB | ratio |\n|---|---|---|---|---|---|---|");
+        "| classes | Spring s | Slipway s | ratio | Spring CPU s | Slipway CPU s | ratio | Spring MiB | Slipway MiB | ratio |\n"
+            + "|---".repeat(10)
+            + "|");
     for (Row row : ROWS) {
       if (Pattern.compile(arguments[4]).matcher(row.name()).find()) {
         benchmark.compare(
-            row.name(),
+            row,
             benchmark.compile(SPRING, spring, row),
             benchmark.compile(row.annotation(), spring + ":" + arguments[3], row),
             Integer.parseInt(arguments[0]));
@@ -132,18 +142,19 @@ public final class SuiteBenchmark {
     return command;
   }
 
-  private void compare(String row, List<String> spring, List<String> slipway, int runs)
+  private void compare(Row row, List<String> spring, List<String> slipway, int runs)
       throws IOException, InterruptedException {
     List<Run> ofSpring = new ArrayList<>();
     List<Run> ofSlipway = new ArrayList<>();
     for (int i = 0; i < runs; i++) {
-      ofSpring.add(run(spring));
-      ofSlipway.add(run(slipway));
+      ofSpring.add(run(spring, row.suites()));
+      ofSlipway.add(run(slipway, row.suites()));
     }
     System.out.println(
         "| "
-            + row
+            + row.name()
             + cells(ofSpring, ofSlipway, Run::seconds)
+            + cells(ofSpring, ofSlipway, Run::processorSeconds)
             + cells(ofSpring, ofSlipway, Run::mebibytes)
             + " |");
   }
@@ -151,27 +162,49 @@ public final class SuiteBenchmark {
   private static String cells(List<Run> spring, List<Run> slipway, Function<Run, Double> value) {
     double baseline = Medians.median(spring.stream().map(value).toList());
     double own = Medians.median(slipway.stream().map(value).toList());
-    return " | %.0f | %.0f | %.2f".formatted(baseline, own, own / baseline);
+    DoubleSummaryStatistics ratios =
+        IntStream.range(0, spring.size())
+            .mapToDouble(i -> value.apply(slipway.get(i)) / value.apply(spring.get(i)))
+            .summaryStatistics();
+    return " | %.0f | %.0f | %.2f (%.2f-%.2f)"
+        .formatted(baseline, own, own / baseline, ratios.getMin(), ratios.getMax());
   }
 
-  private Run run(List<String> command) throws IOException, InterruptedException {
-    Path log = work.resolve("last.log");
+  private void run(List<String> command) throws IOException, InterruptedException {
+    run(command, 1);
+  }
+
+  private Run run(List<String> command, int copies) throws IOException, InterruptedException {
     long begin = System.nanoTime();
-    Process process =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    Map<Process, Path> logs = new HashMap<>();
+    for (int i = 0; i < copies; i++) {
+      Path log = work.resolve("last-" + i + ".log");
+      logs.put(
+          new ProcessBuilder(command)
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile())
+              .start(),
+          log);
+    }
     long peak = 0;
-    while (!process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
-      peak =
-          Math.max(
-              peak,
-              Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                  .mapToLong(SuiteBenchmark::residentKibibytes)
-                  .sum());
+    // The time of a process can only be read while it runs, so its last sample counts.
+    Map<Long, Duration> used = new HashMap<>();
+    for (Process awaited : logs.keySet()) {
+      while (!awaited.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+        List<ProcessHandle> all = ProcessHandle.current().descendants().toList();
+        all.forEach(
+            one -> one.info().totalCpuDuration().ifPresent(time -> used.put(one.pid(), time)));
+        peak = Math.max(peak, all.stream().mapToLong(SuiteBenchmark::residentKibibytes).sum());
+      }
+      if (awaited.exitValue() != 0) {
+        logs.keySet().forEach(Process::destroy);
+        throw new IOException(command.get(0) + " has failed; see " + logs.get(awaited));
+      }
     }
-    if (process.exitValue() != 0) {
-      throw new IOException(command.get(0) + " has failed; see " + log);
-    }
-    return new Run((System.nanoTime() - begin) / 1e9, peak / 1024.0);
+    return new Run(
+        (System.nanoTime() - begin) / 1e9,
+        used.values().stream().mapToLong(Duration::toMillis).sum() / 1e3,
+        peak / 1024.0);
   }
 
   private static long residentKibibytes(ProcessHandle process) {
