@@ -84,7 +84,7 @@
         <version>3.5.4</version>
         <configuration>
           <systemPropertyVariables>
-            <cases>@project.basedir@/projects/differential/consumer/Cases.java</cases>
+            <cases>@project.basedir@/projects/differential/consumer</cases>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -12,17 +12,18 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Runs the cases, and writes the verdict of each test and class into a file. */
+/** Runs the classes that a list {@code IN_ORDER} has, and writes the verdict of each test and class into a file. */
 final class Verdicts implements TestExecutionListener {
   private final List<String> lines = new ArrayList<>();
 
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    List<?> classes = (List<?>) Class.forName(arguments[1]).getDeclaredField("IN_ORDER").get(null);
     Verdicts verdicts = new Verdicts();
     LauncherFactory.create()
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .configurationParameter("junit.jupiter.testmethod.order.default", "org.junit.jupiter.api.MethodOrderer$MethodName")
-                .selectors(Cases.IN_ORDER.stream().map(DiscoverySelectors::selectClass).toList())
+                .selectors(classes.stream().map(type -> DiscoverySelectors.selectClass((Class<?>) type)).toList())
                 .build(),
             verdicts);
     Files.write(Path.of(arguments[0]), verdicts.lines);

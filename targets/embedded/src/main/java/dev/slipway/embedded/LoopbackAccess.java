@@ -46,7 +46,7 @@ record LoopbackAccess(ClusterPlan plan) implements Access {
 
   /** Returns the protocol of a listener, with the specified password of a user if it has SASL. */
   private ListenerSecurity withPassword(String user, ListenerPlan listener) {
-    if (!(listener.security() instanceof ListenerSecurity.GivenSasl)) {
+    if (!(listener.security() instanceof ListenerSecurity.GivenSasl) || lacksLogin(listener)) {
       return listener.security();
     }
     KafkaSpec kafka = plan.spec().kafka();
@@ -97,7 +97,16 @@ record LoopbackAccess(ClusterPlan plan) implements Access {
 
   @Override
   public List<Door> doors() {
-    return plan.listeners().stream().map(this::door).toList();
+    return plan.listeners().stream()
+        .filter(listener -> !lacksLogin(listener))
+        .map(this::door)
+        .toList();
+  }
+
+  /** Checks whether only the user knows how to authenticate at a listener. */
+  private boolean lacksLogin(ListenerPlan listener) {
+    return listener.security() instanceof ListenerSecurity.GivenSasl
+        && SaslUsers.isInSettings(plan.spec());
   }
 
   /** Returns a listener with the credentials of Slipway. */

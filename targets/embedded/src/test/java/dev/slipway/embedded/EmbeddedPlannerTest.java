@@ -89,7 +89,11 @@ class EmbeddedPlannerTest {
     "log.retention.ms,5",
     "log.retention.minutes,300000",
     "log.retention.hours,18000000",
-    "log.retention.bytes,-1"
+    "log.retention.bytes,604800000",
+    "log.retention.check.interval.ms,604800000",
+    "log.initial.task.delay.ms,604800000",
+    "log.segment.delete.delay.ms,604800000",
+    "offsets.retention.minutes,-1"
   })
   void appliesRetentionInEachUnit(String key, String millis) {
     assertThat(

@@ -1,5 +1,6 @@
 package dev.slipway.core.internal.sasl;
 
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.model.SaslSpec;
@@ -18,6 +19,16 @@ import java.util.stream.Stream;
 public record SaslUsers(SaslSpec spec) {
   /** The beginning of the names of the variables in which nodes have the passwords. */
   public static final String VARIABLE = "SLIPWAY_PASSWORD_";
+
+  /** The broker setting with the protocol of each listener. */
+  public static final String PROTOCOLS = "listener.security.protocol.map";
+
+  /** Checks whether only broker settings ask for SASL at the listener for clients. */
+  public static boolean isInSettings(ClusterSpec spec) {
+    return "CLIENT:SASL_PLAINTEXT".equals(spec.kafka().settings().get(PROTOCOLS))
+        && spec.security().isEmpty()
+        && spec.kafka().sasl().isEmpty();
+  }
 
   /** Returns each user once, those of the nodes first. */
   public List<SaslUser> all() {
@@ -121,8 +132,11 @@ public record SaslUsers(SaslSpec spec) {
   /** Checks whether Slipway may do everything at a listener, as far as given SASL decides it. */
   public static boolean admitsAdmin(ClusterPlan plan, ListenerPlan listener) {
     KafkaSpec kafka = plan.spec().kafka();
-    if (kafka.sasl().isEmpty() || listener.audience() == ListenerPlan.Audience.BROKERS) {
+    if (listener.audience() == ListenerPlan.Audience.BROKERS) {
       return true;
+    }
+    if (kafka.sasl().isEmpty()) {
+      return !(listener.security() instanceof ListenerSecurity.GivenSasl);
     }
     return isUnlimited(
         listener.security() instanceof ListenerSecurity.GivenSasl

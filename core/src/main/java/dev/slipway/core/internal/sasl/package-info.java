@@ -5,6 +5,7 @@
       "dev.slipway.bitnami.*",
       "dev.slipway.embedded.*",
       "dev.slipway.kubernetes.*",
+      "dev.slipway.spring.*",
       "dev.slipway.verify.*"
     })
 @NullMarked

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaServer;
 import kafka.server.MetadataCache;
@@ -42,8 +43,10 @@ final class KafkaBroker implements HostedServer {
 
   @Override
   public void run(Runnable started) throws Exception {
+    Properties settings = Utils.loadProps(config.toString());
+    TokenEndpoints.allow(settings);
     KafkaConfig parsed =
-        new KafkaConfig(Utils.loadProps(config.toString()), true) {
+        new KafkaConfig(settings, true) {
           @Override
           public Boolean controlledShutdownEnable() {
             return !discarded && super.controlledShutdownEnable();

@@ -46,10 +46,7 @@ final class KraftNode implements HostedServer {
   @Override
   public void run(Runnable started) throws Exception {
     Properties settings = Utils.loadProps(config.toString());
-    // Kafka reads the keys for tokens only from URLs that this property lists.
-    Optional.ofNullable(settings.getProperty("sasl.oauthbearer.jwks.endpoint.url"))
-        .ifPresent(
-            url -> System.setProperty("org.apache.kafka.sasl.oauthbearer.allowed.urls", url));
+    TokenEndpoints.allow(settings);
     LogDirectory.of(config).recover();
     format(settings);
     KafkaRaftServer running = KraftInternals.create(KafkaConfig.fromProps(settings));

@@ -18,7 +18,7 @@ final class ListenerSecurityChecks {
   private ListenerSecurityChecks() {}
 
   static void run(PlanningContext inputs, ProblemList problems) {
-    if (inputs.security().isPresent() || inputs.sasl().isPresent()) {
+    if (inputs.security().isPresent() || inputs.sasl().isPresent() || inputs.hasSaslInSettings()) {
       return;
     }
     String fix = "remove the setting; for TLS or SASL, use secured(...)";

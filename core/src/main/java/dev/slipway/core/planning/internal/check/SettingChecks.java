@@ -1,6 +1,7 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.BrokerProtocol;
+import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.Secrets;
@@ -67,6 +68,7 @@ public final class SettingChecks {
             quorum
                 .instead(key)
                 .or(() -> ReservedSettings.insteadForBroker(key))
+                .filter(fix -> !(key.equals(SaslUsers.PROTOCOLS) && inputs.hasSaslInSettings()))
                 .or(() -> inputs.security().flatMap(security -> SecuritySettings.instead(key)))
                 .or(() -> inputs.sasl().flatMap(sasl -> SaslSettings.instead(key)));
     ConfigProviders ofBrokers = ConfigProviders.of(brokers);

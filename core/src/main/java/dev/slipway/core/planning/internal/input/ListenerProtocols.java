@@ -55,6 +55,9 @@ public record ListenerProtocols(PlanningContext inputs) {
 
   /** Returns the protocol of a listener for clients. */
   public ListenerSecurity of(String name) {
+    if (name.equals(CLIENT) && inputs.hasSaslInSettings()) {
+      return new ListenerSecurity.GivenSasl();
+    }
     if (inputs.security().isEmpty()) {
       return withoutTls(sasl -> new SaslUsers(sasl).listeners().contains(name));
     }

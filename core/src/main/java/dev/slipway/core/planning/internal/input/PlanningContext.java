@@ -6,6 +6,7 @@ import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.facts.TargetFacts;
 import dev.slipway.core.internal.layout.NodeLayout;
+import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.ExposureNeeds;
@@ -77,6 +78,14 @@ public record PlanningContext(
     return spec.kafka()
         .sasl()
         .filter(sasl -> !sasl.passwords().isEmpty() || !facts.ignored().contains(Feature.SASL));
+  }
+
+  /**
+   * Returns whether the user's settings add SASL to the listener for clients. Only a temporary
+   * cluster allows that, and Slipway then has no credentials for the listener.
+   */
+  public boolean hasSaslInSettings() {
+    return isTemporary() && SaslUsers.isInSettings(spec);
   }
 
   /** Returns whether this is an embedded cluster whose data ends with it. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The {@link Defaults}, adjusted to the user's settings, since servers refuse some combinations.
@@ -22,6 +23,9 @@ public final class AdjustedDefaults {
   public static final String SESSION = "broker.session.timeout.ms";
 
   private static final String HEARTBEAT = "broker.heartbeat.interval.ms";
+  private static final Pattern OF_RETENTION =
+      Pattern.compile(
+          "log\\.((local\\.)?retention\\..*|(initial\\.task|segment\\.delete)\\.delay\\.ms)");
   private static final long HEARTBEAT_DEFAULT = 2_000;
   private static final long HEARTBEATS = 3;
   private static final long MIN_SESSION_TICKS = 2;
@@ -93,9 +97,8 @@ public final class AdjustedDefaults {
       Map<String, String> preferred, Map<String, String> configured, SettingsCatalog version) {
     Map<String, String> fitted = new TreeMap<>(preferred);
     fitted.keySet().removeIf(setting -> !version.knows(setting));
-    if (configured.containsKey("log.retention.minutes")
-        || configured.containsKey("log.retention.hours")) {
-      // It would have precedence over the other units.
+    if (configured.keySet().stream().anyMatch(OF_RETENTION.asMatchPredicate())) {
+      // A user who sets any of them expects old records to be deleted.
       fitted.remove("log.retention.ms");
     }
     if (isAbove(number(configured, HEARTBEAT), HEARTBEAT_DEFAULT)) {

@@ -50,6 +50,9 @@ public final class SecuritySettings {
     if (inputs.security().isPresent()) {
       return "the cluster is secured";
     }
+    if (inputs.hasSaslInSettings()) {
+      return "the broker settings configure SASL";
+    }
     return inputs.sasl().isPresent() ? SaslSettings.REASON : "all listeners are PLAINTEXT";
   }
 

@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.network;
 
+import dev.slipway.core.internal.sasl.SaslUsers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
 import java.net.InetAddress;
@@ -31,7 +32,9 @@ public record ContainerAccess(String host, Optional<InetAddress> address) {
 
   /** Refuses a cluster whose clients have to log in, since this listener has no authentication. */
   public void requirePossible(ClusterSpec spec) {
-    if (spec.security().isPresent() || spec.kafka().sasl().isPresent()) {
+    if (spec.security().isPresent()
+        || spec.kafka().sasl().isPresent()
+        || SaslUsers.isInSettings(spec)) {
       throw new IllegalArgumentException(
           "Cluster '"
               + spec.name()
