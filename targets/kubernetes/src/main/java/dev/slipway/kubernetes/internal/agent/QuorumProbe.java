@@ -25,10 +25,11 @@ final class QuorumProbe {
    * @param ownPort a port that doesn't count on this host
    */
   static boolean responds(String address, boolean isZooKeeper, int ownPort) {
+    // Envoy forwards nothing before it has five bytes, by which it recognizes TLS.
     // The second one is a request for ApiVersions without a client id.
     byte[] plain =
         isZooKeeper
-            ? "srvr".getBytes(StandardCharsets.US_ASCII)
+            ? "srvr\n".getBytes(StandardCharsets.US_ASCII)
             : new byte[] {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, -1, -1};
     try {
       return responds(address, plain, ownPort) || responds(address, clientHello(), ownPort);
