@@ -46,4 +46,11 @@ class TopicRequestsTest {
                 Map.of("more", 6)));
     assertThat(requests.moved()).containsExactly("fewer", "more");
   }
+
+  @Test
+  void addsReplicasOnlyForHigherNumber() {
+    Delta same = Delta.of(new Subject.Topic("uneven"), Subject.Topic.REPLICAS, 2, 2);
+
+    assertThat(TopicRequests.of(List.of(same), List.of()).moreReplicas()).isEmpty();
+  }
 }

@@ -7,12 +7,9 @@ import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.write.SpecifiedValues;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.util.ArrayList;
@@ -72,34 +69,9 @@ public final class TopicProtection {
     return !defaults.inherited(name, before).equals(defaults.inherited(name, after));
   }
 
-  /**
-   * Writes the values. They are recorded first, so that a later deployment that lacks them deletes
-   * them.
-   *
-   * @return the planned topics that existed, as they were before
-   * @throws IllegalStateException if the brokers refuse or don't respond
-   */
-  public Map<String, TopicState> apply(ClusterAdmin admin, DeploymentAnnotations notes) {
-    KeptSettings kept = new KeptSettings(admin, notes.admission());
-    Map<String, TopicState> existing =
-        kept.read(plan.topics(), toRead(notes.read(AnnotationKey.TOPIC_SETTINGS)));
-    Map<String, Map<String, Optional<String>>> changes =
-        changes(existing, notes.admission().updateScope());
-    for (TopicPlan topic : plan.topics()) {
-      TopicState state = existing.get(topic.name());
-      Map<String, Optional<String>> values = changes.get(topic.name());
-      if (state != null && values != null) {
-        values.keySet().removeIf(name -> kept.keepsInheriting(topic, state, name, after));
-        // If brokers have different defaults, no single value may protect the records on all.
-        values
-            .entrySet()
-            .removeIf(value -> kept.keeps(topic.name(), state, value.getKey(), value.getValue()));
-      }
-    }
-    changes.values().removeIf(Map::isEmpty);
-    notes.add(AnnotationKey.TOPIC_SETTINGS, keys(changes));
-    admin.configureTopics(changes);
-    return existing;
+  /** Returns the requests that give the topics their values. */
+  public ProtectionRequests requests() {
+    return new ProtectionRequests(this, plan, after);
   }
 
   /**

@@ -100,7 +100,7 @@ final class AddReplicas implements DeploymentStep {
                   rollout.plan(), admin, rollout.throttle(), rollout.context().tracker());
           if (!replicas.areComplete()) {
             // Moves can take hours, and the brokers may have started with new defaults.
-            rollout.difference().topicProtection().apply(admin, notes);
+            rollout.difference().topicProtection().requests().apply(admin, notes);
             replicas.add();
             replicas.removeOutdatedMinimums();
           }

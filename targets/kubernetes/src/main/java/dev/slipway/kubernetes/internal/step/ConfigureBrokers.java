@@ -61,7 +61,11 @@ final class ConfigureBrokers implements DeploymentStep {
             // The brokers may not have served earlier, or may use other defaults than their files.
             rollout.setTopics(
                 Optional.of(
-                    rollout.difference().topicProtection().apply(admin, rollout.annotations())));
+                    rollout
+                        .difference()
+                        .topicProtection()
+                        .requests()
+                        .apply(admin, rollout.annotations())));
             if (!rollout.restartsBrokersLater()) {
               outdated.addAll(update(rollout, admin, restarted));
             }

@@ -51,7 +51,8 @@ final class ProtectTopics implements DeploymentStep {
                     deployed,
                     "the topic configs that protect records from the new broker defaults can't be set",
                     admin ->
-                        protection.apply(
-                            admin, new DeploymentAnnotations(context.target(), deployed))));
+                        protection
+                            .requests()
+                            .apply(admin, new DeploymentAnnotations(context.target(), deployed))));
   }
 }

@@ -40,7 +40,7 @@ final class UpdateRunningBrokers implements DeploymentStep {
     ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), deployed);
     try (KubernetesAccess access = new KubernetesAccess(context.target(), deployed);
         ClusterAdmin admin = access.admin()) {
-      rollout.difference().topicProtection().apply(admin, throttle.annotations());
+      rollout.difference().topicProtection().requests().apply(admin, throttle.annotations());
       new EarlyChanges(deployed, admin, throttle.annotations(), context.tracker())
           .apply(rollout.difference().settings().after(), rollout.plan());
       // The throttle of an interrupted deployment also slows down a broker that catches up.

@@ -167,4 +167,38 @@ class LocalLogsTest {
     assertThat(logs().end("ledger-0", Optional.of("earlier"))).hasToString("3 in epoch 7");
     assertThat(logs().end("ledger-0", Optional.empty())).hasToString("3 in epoch 7");
   }
+
+  @Test
+  void readsIndexWithoutZerosAndWithoutUsableEntry() throws IOException {
+    String segment = "ledger-0/00000000000000000000";
+    write(segment + ".log", new byte[9_000], batch(2, 7));
+    write(segment + ".index", index(0, 9_000));
+    LogPosition end = logs().end("ledger-0", Optional.empty());
+    assertThat(end.offset()).isEqualTo(10);
+    assertThat(end.epoch()).isEqualTo(7);
+
+    write(segment + ".log", batch(2, 0), new byte[10_000]);
+    assertThat(end()).startsWith("3 ");
+  }
+
+  @Test
+  void opensNoIndexOfSegmentThatFitsIntoBuffer() throws IOException {
+    String segment = "ledger-0/00000000000000000000";
+    write(segment + ".log", Arrays.copyOf(batch(2, 0), 8_192));
+    write(segment + ".index/unreadable");
+
+    assertThat(end()).startsWith("3 ");
+  }
+
+  @Test
+  void countsOnlyEntriesThatFitIntoSegment() throws IOException {
+    write("beyond.index", index(0, 10, 1_000, 2_000));
+    write("many.index", index(0, 1, 2, 3, 4, 5));
+    try (RandomAccessFile beyond =
+            new RandomAccessFile(root.resolve("b/beyond.index").toFile(), "r");
+        RandomAccessFile many = new RandomAccessFile(root.resolve("b/many.index").toFile(), "r")) {
+      assertThat(SegmentReader.entriesBefore(beyond, 1_000)).isEqualTo(1);
+      assertThat(SegmentReader.entriesBefore(many, 60)).isEqualTo(2);
+    }
+  }
 }

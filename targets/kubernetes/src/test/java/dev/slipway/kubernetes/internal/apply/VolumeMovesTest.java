@@ -14,12 +14,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,5 +178,69 @@ class VolumeMovesTest {
     assertThat(difference.volumeExpansion().claims())
         .extracting(claim -> claim.getMetadata().getName())
         .containsExactly("data-orders-broker-1");
+  }
+
+  @Test
+  void readsOnlyWellFormedGoalOfItsStatefulSet() {
+    assertThat(
+            VolumeGoal.in(Set.of("other/fixed/1", "set/fixed/many", "set/fixed/1/2", "set"), "set"))
+        .isEmpty();
+  }
+
+  @Test
+  void knowsRecordedMoveWithoutClaimsLeft() {
+    List<HasMetadata> objects =
+        recorded(AnnotationKey.MOVING_VOLUMES, TO_FIXED, deployed("1Gi", "fixed"));
+    recorded(AnnotationKey.GIVEN_UP_CLAIM, "data-orders-broker-2", objects);
+    Difference difference = difference(spec(persistent("1Gi", "fixed")), objects, classes());
+    VolumeMoves moves = difference.volumeMoves();
+    StatefulSet brokers = difference.rendered().set(NodeRole.BROKER).orElseThrow();
+    StatefulSet servers = difference.rendered().set(NodeRole.ZOOKEEPER).orElseThrow();
+
+    assertThat(moves.open()).isEmpty();
+    assertThat(moves.include(brokers)).isTrue();
+    assertThat(moves.include(servers)).isFalse();
+    assertThat(moves.haveGivenUp(claim("orders-broker-2", objects))).isTrue();
+    assertThat(VolumeMoves.recorded(difference.rendered().plan(), difference.observed()))
+        .accepts(brokers)
+        .rejects(servers);
+  }
+
+  @Test
+  void readsNoClassesForUnchangedStorage() {
+    Difference difference = difference(spec(persistent("1Gi", "fixed")), deployed("1Gi", "fixed"));
+
+    assertThat(
+            VolumeMoves.of(
+                    difference.rendered(),
+                    difference.observed(),
+                    () -> {
+                      throw new AssertionError("The classes are read.");
+                    })
+                .all())
+        .isEmpty();
+  }
+
+  @Test
+  void leavesClaimsThatHaveLargerSizeAlready() {
+    List<HasMetadata> objects = deployed("2Gi", "fixed");
+    List<HasMetadata> larger = deployed("3Gi", "fixed");
+    Stream.of("orders-broker-0", "orders-broker-1", "orders-broker-2")
+        .forEach(node -> claim(node, objects).setSpec(claim(node, larger).getSpec()));
+
+    assertThat(moves(persistent("3Gi", "fixed"), objects).all()).isEmpty();
+  }
+
+  @Test
+  void takesBackSmallerSizeByMoveOnceTemplateHasChanged() {
+    List<HasMetadata> objects =
+        recorded(
+            AnnotationKey.MOVING_VOLUMES,
+            "orders-broker/standard/2147483648",
+            deployed("2Gi", "standard"));
+    claim("orders-broker-1", objects)
+        .setSpec(claim("orders-broker-1", deployed("1Gi", "standard")).getSpec());
+
+    assertThat(moving(persistent("2Gi", "standard"), objects)).isEqualTo("1");
   }
 }

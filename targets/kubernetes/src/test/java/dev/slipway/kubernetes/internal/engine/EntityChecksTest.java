@@ -145,6 +145,8 @@ class EntityChecksTest {
     assertThat(check.apply(Delta.ofAcls(acl, Set.of())))
         .matches(isRefused ? "(?s)NOT_APPROVED.*deny READ on TOPIC audit.*" : "");
     assertThat(check.apply(Delta.ofAcls(Set.of(), acl))).isEmpty();
+    assertThat(check.apply(List.of(Delta.of(new Subject.Topic(topic), "segment.ms", "1", null))))
+        .isEmpty();
   }
 
   private static String planEmbedded(ClusterSpec deployed, ClusterSpec next) {

@@ -14,10 +14,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.difference.TestClusters;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.Stage;
+import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -90,5 +93,39 @@ class TerminatingClaimCheckTest {
     Difference difference = difference(SPEC, deleted("Pod " + BROKER, objects));
 
     assertThat(check(difference.restarting(List.of(BROKER)), SPEC)).isEmpty();
+  }
+
+  @Test
+  void refusesDeletionOfItsStatefulSet() {
+    Difference difference = difference(SPEC, objects);
+    difference.leftovers().add(find(StatefulSet.class, "orders-controller", objects));
+    assertThat(check(difference, SPEC)).isEmpty();
+
+    difference.leftovers().add(find(StatefulSet.class, "orders-broker", objects));
+    assertThat(check(difference, SPEC)).isNotEmpty();
+  }
+
+  @Test
+  void acceptsClaimThatMoveHasGivenUpWithoutPlanningStages() {
+    Difference difference =
+        difference(SPEC, TestClusters.recorded(AnnotationKey.GIVEN_UP_CLAIM, "1234", objects));
+
+    assertThat(
+            refusal(
+                () ->
+                    TerminatingClaimCheck.check(
+                        difference.restarting(List.of(BROKER)),
+                        () -> {
+                          throw new AssertionError("The stages are planned.");
+                        },
+                        DesiredState::plan)))
+        .isEmpty();
+  }
+
+  @Test
+  void acceptsOtherPodThatMountsTheClaim() {
+    find(Pod.class, BROKER, objects).getMetadata().setName("tools");
+
+    assertThat(check(difference(SPEC, objects), SPEC)).isEmpty();
   }
 }

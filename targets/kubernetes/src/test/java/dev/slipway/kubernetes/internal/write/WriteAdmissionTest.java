@@ -540,4 +540,14 @@ class WriteAdmissionTest {
     claim.getSpec().setVolumeName("volume");
     assertThat(refusal(() -> admission.admitDeletionOfUnbound(claim))).isEqualTo(NOT_LISTED);
   }
+
+  @Test
+  void acceptsOnlySelectedChanges() {
+    Delta fewer = Delta.of(ORDERS, Subject.Topic.REPLICAS, 2, 1);
+    Acceptance acceptance = Acceptance.changing(fewer::equals);
+
+    assertThat(acceptance.covers(new Effect.Value(fewer, Set.of()))).isTrue();
+    assertThat(acceptance.covers(new Effect.Value(retention(2, 1), Set.of()))).isFalse();
+    assertThat(acceptance.covers(new Effect.Deletion(claim("prod")))).isFalse();
+  }
 }
