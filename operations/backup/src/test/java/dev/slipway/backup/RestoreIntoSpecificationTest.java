@@ -86,6 +86,7 @@ class RestoreIntoSpecificationTest {
                       brokers
                           .brokers(2)
                           .setting("log.initial.task.delay.ms", "86400000")
+                          .setting("log.retention.ms", "-1")
                           .setting("log.cleaner.enable", "false");
                       TOPICS.forEach(
                           (name, settings) ->

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class TestDefaultsTest {
   @Test
-  void keepsOldRecordsAndProvokesErrors() throws Exception {
+  void deletesOldRecordsOnRequestAndProvokesErrors() throws Exception {
     ClusterSpec spec =
         cluster("defaults")
             .kraft(1)
@@ -38,8 +38,8 @@ class TestDefaultsTest {
                         .setting("zookeeper.session.timeout.ms", "9000")
                         .setting("inter.broker.protocol.version", "3.9")
                         .topic("__transaction_state")
-                        .topic("kept")
-                        .topic("expiring", topic -> topic.setting("retention.ms", "60000"))
+                        .topic("kept", topic -> topic.setting("retention.ms", "-1"))
+                        .topic("expiring")
                         .topic("strict", topic -> topic.setting("min.insync.replicas", "3")))
             .build();
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(spec);
