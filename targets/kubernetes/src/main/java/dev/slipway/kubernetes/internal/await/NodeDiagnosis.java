@@ -17,6 +17,7 @@ import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.pods.WaitingBroker;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -27,7 +28,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -83,6 +86,16 @@ public final class NodeDiagnosis {
   List<Event> warnings(String node) {
     Optional<Pod> pod = Optional.ofNullable(watch.pods().get(node));
     String set = workload(node).name();
+    // Events of earlier StatefulSets of this name stay for an hour. The other pods name the present
+    // one.
+    Set<String> owners =
+        pod.isPresent()
+            ? Set.of()
+            : watch.pods().values().stream()
+                .flatMap(other -> other.getMetadata().getOwnerReferences().stream())
+                .filter(owner -> set.equals(owner.getName()))
+                .map(OwnerReference::getUid)
+                .collect(Collectors.toSet());
     return watch.warnings().stream()
         .filter(event -> event.getInvolvedObject() != null)
         .filter(
@@ -97,7 +110,10 @@ public final class NodeDiagnosis {
                   case "PersistentVolumeClaim" ->
                       PodNames.isClaimOf(event.getInvolvedObject().getName(), node);
                   case "StatefulSet" ->
-                      pod.isEmpty() && set.equals(event.getInvolvedObject().getName());
+                      pod.isEmpty()
+                          && set.equals(event.getInvolvedObject().getName())
+                          && (owners.isEmpty()
+                              || owners.contains(event.getInvolvedObject().getUid()));
                   default -> false;
                 })
         .sorted(Comparator.comparing(NodeDiagnosis::time).reversed())

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record PodHealth(String reason, boolean permanent) {
   private static final String STOPPING = "the pod is being deleted";
   private static final String STOPPED =
-      "the broker is stopped for a restart; if that call was interrupted, Kubernetes replaces the pod after its grace period";
+      "the broker is stopped for a restart; if that call was interrupted, deploy again to replace the pod";
   private static final String STARTING = "the pod runs, but is not ready yet";
   private static final String IN_PHASE = "the pod's phase is ";
   private static final Set<String> PERMANENT_REASONS =

@@ -217,7 +217,19 @@ final class NodeMove implements VolumeReplacement {
           admin ->
               rollout.throttle().set(admin.replicas(), safety(admin, false).topics(node.id())));
     }
-    restart.run();
+    try {
+      restart.run();
+    } catch (NotReadyException e) {
+      if (!exists(claim(node), context().client())) {
+        context()
+            .tracker()
+            .warn(
+                "volumes",
+                node.name()
+                    + " has given up its former volume, and the other nodes have its data. If its new claim isn't bound, correct the StorageClass, or deploy the former storage");
+      }
+      throw e;
+    }
     rollout.noteRestart();
     if (exists(claim(node), context().client())) {
       throw stopped(node, "its pod has ended before its turn");
@@ -239,12 +251,13 @@ final class NodeMove implements VolumeReplacement {
   public void delete(NodePlan node, Pod pod) {
     KubernetesWriter writer = context().writer();
     BrokerShutdown shutdown = new BrokerShutdown(writer, rollout.plan(), context().tracker());
+    // This comes first, since only a StatefulSet replaces a stopped pod after a kill of this call.
+    replaceTemplate(ClaimTemplates.forNode(move.template(), pod.getSpec().getNodeName()));
     // The pod of a deleted claim can't start with its volume again.
     boolean isStopped =
         isOfBrokers()
             && !claim(node).isMarkedForDeletion()
             && shutdown.stop(pod, "accepts records until its claim is deleted");
-    replaceTemplate(ClaimTemplates.forNode(move.template(), pod.getSpec().getNodeName()));
     Optional<String> running = isStopped ? whyNotLeft(node, pod) : Optional.empty();
     Optional<String> obstacle = whyNotWithout(node).or(() -> running);
     if (!isSame(pod, context().client().resource(pod).get())) {

@@ -86,7 +86,8 @@ final class RejoiningControllers {
             .tracker()
             .report(
                 "controllers",
-                "the voters of the KRaft quorum have changed: " + String.join(", ", changed));
+                "the voters of the KRaft quorum have changed: node "
+                    + String.join(", node ", changed));
       }
     } catch (IllegalStateException e) {
       context

@@ -146,6 +146,7 @@ final class VolumeTrial {
           Stream.of(
                   PodHealth.of(last).map(PodHealth::reason).stream(),
                   Stream.of(message.strip()),
+                  whyUnbound(claim).stream(),
                   warnings(claim),
                   warnings(pod))
               .flatMap(texts -> texts)
@@ -154,6 +155,14 @@ final class VolumeTrial {
               .collect(Collectors.joining("; ")));
     }
     return message;
+  }
+
+  /** Names the provisioner of an unbound claim. One that doesn't run issues no warning. */
+  private Optional<String> whyUnbound(PersistentVolumeClaim claim) {
+    return Optional.ofNullable(rollout.context().client().resource(claim).get())
+        .filter(now -> now.getSpec().getVolumeName() == null)
+        .flatMap(now -> move.classes().ofNew(move.template()))
+        .map(one -> "the provisioner " + one.getProvisioner() + " has created no volume");
   }
 
   private static Optional<ContainerStateTerminated> end(Pod pod) {
