@@ -22,16 +22,36 @@ public record Artifact(String name, String text, Version version, String place) 
 
   /** Returns an artifact whose jar has Maven's descriptor. */
   public static Optional<Artifact> find(ClassLoader loader, String group, String name) {
-    return read(
-        loader, group + ":" + name, "META-INF/maven/" + group + "/" + name + "/pom.properties");
+    return read(loader, group + ":" + name, descriptor(group, name));
+  }
+
+  /**
+   * Returns the artifact that has a class. Jars with a relocated copy often keep its descriptor.
+   *
+   * @param classFile the path of the class
+   */
+  static Optional<Artifact> withClass(
+      ClassLoader loader, String group, String name, String classFile) {
+    String descriptor = descriptor(group, name);
+    String expected = String.valueOf(loader.getResource(classFile)).replace(classFile, descriptor);
+    return loader
+        .resources(descriptor)
+        .filter(url -> url.toString().equals(expected))
+        .findFirst()
+        .flatMap(url -> read(url, group + ":" + name, descriptor));
+  }
+
+  private static String descriptor(String group, String name) {
+    return "META-INF/maven/" + group + "/" + name + "/pom.properties";
   }
 
   /** Returns an artifact whose version is in a properties file. */
   static Optional<Artifact> read(ClassLoader loader, String name, String descriptor) {
-    URL url = loader.getResource(descriptor);
-    if (url == null) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(loader.getResource(descriptor))
+        .flatMap(url -> read(url, name, descriptor));
+  }
+
+  private static Optional<Artifact> read(URL url, String name, String descriptor) {
     Properties properties = new Properties();
     try (InputStream file = url.openStream()) {
       properties.load(file);

@@ -44,16 +44,18 @@ public final class LibraryVersions {
                     clients.text().matches(".*-(ccs|ce)") ? MIN_CONFLUENT : MIN_CLIENTS,
                     "upgrade it; injected clients and verify() fail with this version"))
         .ifPresent(warnings::add);
-    Artifact.find(loader, "org.slf4j", "slf4j-api")
+    Artifact.withClass(loader, "org.slf4j", "slf4j-api", "org/slf4j/Logger.class")
         .flatMap(api -> below(api, MIN_SLF4J, "upgrade it"))
         .ifPresent(warnings::add);
-    Optional<Artifact> databind = Artifact.find(loader, JACKSON, "jackson-databind");
+    Optional<Artifact> databind = jackson(loader, "databind", "databind/ObjectMapper");
     databind.flatMap(found -> below(found, MIN_JACKSON, JACKSON_BOM)).ifPresent(warnings::add);
     // jackson-databind needs at least its own version of the other parts.
     databind.ifPresent(
         found ->
-            Stream.of("jackson-core", "jackson-annotations")
-                .flatMap(name -> Artifact.find(loader, JACKSON, name).stream())
+            Stream.of(
+                    jackson(loader, "core", "core/JsonFactory"),
+                    jackson(loader, "annotations", "annotation/JsonProperty"))
+                .flatMap(Optional::stream)
                 .flatMap(
                     part ->
                         below(
@@ -63,6 +65,11 @@ public final class LibraryVersions {
                             .stream())
                 .forEach(warnings::add));
     return warnings;
+  }
+
+  private static Optional<Artifact> jackson(ClassLoader loader, String part, String type) {
+    return Artifact.withClass(
+        loader, JACKSON, "jackson-" + part, "com/fasterxml/jackson/" + type + ".class");
   }
 
   private static Optional<String> below(Artifact artifact, Version min, String fix) {

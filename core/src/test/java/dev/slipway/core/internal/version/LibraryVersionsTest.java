@@ -35,7 +35,16 @@ class LibraryVersionsTest {
         "META-INF/maven/com.fasterxml.jackson.core/jackson-annotations/pom.properties",
         annotations);
 
-    try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
+    write("org/slf4j/Logger.class", "");
+    write("com/fasterxml/jackson/databind/ObjectMapper.class", "");
+    write("com/fasterxml/jackson/annotation/JsonProperty.class", "");
+    // An earlier entry has the descriptor of a relocated copy.
+    write(
+        "shaded/META-INF/maven/com.fasterxml.jackson.core/jackson-databind/pom.properties",
+        "2.9.0");
+    URL[] path = {folder.resolve("shaded").toUri().toURL(), folder.toUri().toURL()};
+
+    try (URLClassLoader loader = new URLClassLoader(path, null)) {
       assertThat(LibraryVersions.warnings(loader))
           .hasSize(named == null ? 0 : 1)
           .allSatisfy(warning -> assertThat(warning).contains(named + " in file:", "fix: "));
