@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,7 @@ class PortRangeTest {
 
   private final List<String> writes = new CopyOnWriteArrayList<>();
   private volatile boolean canCreateServices = true;
+  private final AtomicBoolean dropsNextWrite = new AtomicBoolean();
   private HttpServer server;
   private KubernetesClient client;
 
@@ -82,7 +84,12 @@ class PortRangeTest {
       send(exchange, 200, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     } else if (!exchange.getRequestMethod().equals("GET")) {
       writes.add(exchange.getRequestMethod() + " " + path);
-      send(exchange, canCreateServices ? 422 : 403, canCreateServices ? REFUSAL : FORBIDDEN);
+      if (dropsNextWrite.getAndSet(false)) {
+        // Without a response, this closes the connection.
+        exchange.close();
+      } else {
+        send(exchange, canCreateServices ? 422 : 403, canCreateServices ? REFUSAL : FORBIDDEN);
+      }
     } else {
       String last = path.substring(path.lastIndexOf('/') + 1);
       boolean list = exchange.getRequestURI().getQuery() != null || last.equals("services");
@@ -123,6 +130,17 @@ class PortRangeTest {
               assertThat(change.why()).contains("nodePort 3000", "within 20000-22767");
             });
     assertThat(writes).containsExactly("POST " + SERVICES);
+  }
+
+  @Test
+  void repeatsRequestAfterClosedConnection() {
+    dropsNextWrite.set(true);
+
+    Changes changes = KubernetesTarget.of(client).diff(specWithPort(30_000));
+
+    assertThat(changes.changes())
+        .anySatisfy(change -> assertThat(change.why()).contains("within 20000-22767"));
+    assertThat(writes).containsExactly("POST " + SERVICES, "POST " + SERVICES);
   }
 
   @Test

@@ -99,11 +99,7 @@ public final class Applier {
             namespace ->
                 namespaces.put(
                     namespace.getMetadata().getName(),
-                    requests
-                        .atOnce(
-                            List.<Supplier<Optional<HasMetadata>>>of(
-                                () -> find(namespace, observed)))
-                        .get(0)));
+                    RequestExecutor.withRetries(() -> find(namespace, observed))));
     List<Optional<HasMetadata>> there =
         requests.atOnce(
             objects.stream()
@@ -392,10 +388,8 @@ public final class Applier {
     }
     String namespace = services.get(0).getMetadata().getNamespace();
     Optional<PortRange> range =
-        (isMade(namespace, objects)
-                ? NodePortRange.request(client, ANY_NAMESPACE)
-                : Optional.<PortRange>empty())
-            .or(() -> NodePortRange.request(client, namespace));
+        (isMade(namespace, objects) ? portRange(ANY_NAMESPACE) : Optional.<PortRange>empty())
+            .or(() -> portRange(namespace));
     for (Service service : services) {
       for (int port : FactsReader.nodePorts(service)) {
         if (range.isPresent() && !range.get().contains(port)) {
@@ -412,6 +406,10 @@ public final class Applier {
       }
     }
     return outside;
+  }
+
+  private Optional<PortRange> portRange(String namespace) {
+    return RequestExecutor.withRetries(() -> NodePortRange.request(client, namespace));
   }
 
   /**
@@ -449,7 +447,7 @@ public final class Applier {
    */
   private boolean isMissing(HasMetadata object) {
     try {
-      applyServerSide(object, true);
+      RequestExecutor.withRetries(() -> applyServerSide(object, true));
       return false;
     } catch (KubernetesClientException e) {
       if (TransientErrors.isTransient(e)) {

@@ -36,7 +36,7 @@ public final class RequestExecutor implements AutoCloseable {
   public <T> List<T> atOnce(List<Supplier<T>> requests) {
     List<CompletableFuture<T>> running =
         requests.stream()
-            .map(request -> CompletableFuture.supplyAsync(() -> call(request), threads))
+            .map(request -> CompletableFuture.supplyAsync(() -> withRetries(request), threads))
             .toList();
     try {
       CompletableFuture.anyOf(
@@ -51,7 +51,8 @@ public final class RequestExecutor implements AutoCloseable {
     return running.stream().map(CompletableFuture::join).toList();
   }
 
-  private static <T> T call(Supplier<T> request) {
+  /** Runs one repeatable request on the calling thread. Transient errors are retried. */
+  public static <T> T withRetries(Supplier<T> request) {
     AtomicInteger attempts = new AtomicInteger();
     return Deadline.never()
         .retry(
