@@ -14,7 +14,8 @@ public enum Release {
   THIRD("0b777082"),
   FOURTH("9d6b7584"),
   FIFTH("ef088c69"),
-  SIXTH("f4ef7505");
+  SIXTH("f4ef7505"),
+  SEVENTH("84e02193");
 
   private final String commit;
 

@@ -9,6 +9,7 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.kubernetes.ManagedCluster;
 import dev.slipway.kubernetes.ManagedClusterStatus;
+import dev.slipway.kubernetes.advice.Diagnosis;
 import dev.slipway.kubernetes.change.ChangedValue;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Progress;
@@ -36,12 +37,13 @@ class ReleasedResultsTest {
       Map.of(
           "changes", Changes.class,
           "clusters", ManagedCluster[].class,
+          "diagnosis", Diagnosis.class,
           "progress", Progress[].class,
           "status", ManagedClusterStatus.class,
           "verification", VerificationReport.class);
 
   static Stream<Path> files() {
-    return Stream.of(Release.FIFTH, Release.SIXTH)
+    return Stream.of(Release.FIFTH, Release.SIXTH, Release.SEVENTH)
         .flatMap(release -> release.files("results").stream());
   }
 
@@ -101,6 +103,15 @@ class ReleasedResultsTest {
   void groupsBrokersOfVerification() throws IOException {
     assertThat(read("verification", VerificationReport.class).toString())
         .contains("CLIENT of brokers 0, 1", "CLIENT of broker 2");
+  }
+
+  /** Tests the output of {@code slipway verify -o json}, which no plain mapper writes. */
+  @Test
+  void keepsJsonOfVerification() throws IOException {
+    String released = Files.readString(Release.SEVENTH.resolve("command/verify.json"));
+
+    assertThat(values(read("verification", VerificationReport.class).toJson()))
+        .containsAllEntriesOf(values(released));
   }
 
   /** Returns the scalar values of a document, by their paths. */

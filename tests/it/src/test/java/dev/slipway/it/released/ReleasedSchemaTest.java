@@ -24,7 +24,7 @@ class ReleasedSchemaTest {
       """;
 
   @ParameterizedTest
-  @EnumSource(names = {"FIFTH", "SIXTH"})
+  @EnumSource(names = {"FIFTH", "SIXTH", "SEVENTH"})
   void addsNoRestriction(Release release) throws IOException {
     JsonNode released = JSON.readTree(release.resolve("cluster-spec.schema.json").toFile());
 

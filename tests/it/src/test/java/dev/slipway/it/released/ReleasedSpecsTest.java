@@ -37,6 +37,7 @@ class ReleasedSpecsTest {
     specs.putAll(ReleasedOriginSpecs.all());
     specs.putAll(ReleasedServiceSpecs.all());
     specs.putAll(ReleasedUpdateSpecs.all());
+    specs.putAll(ReleasedIdentitySpecs.all());
     return specs;
   }
 
@@ -54,8 +55,9 @@ class ReleasedSpecsTest {
     assertThat(json.write(expected)).isEqualTo(document);
   }
 
-  static List<Path> yamlFiles() {
-    return Release.FIFTH.files("yaml");
+  static Stream<Path> yamlFiles() {
+    return Stream.of(Release.FIFTH, Release.SEVENTH)
+        .flatMap(release -> release.files("yaml").stream());
   }
 
   @ParameterizedTest
