@@ -407,20 +407,20 @@
       <version>${surefire.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Maven has to build these three first, since the tests of the architecture, the API and the parts read their classes. -->
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-cli</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
       <scope>test</scope>
       <exclusions>
+        <!-- These tests use the HTTP client that users of the library get. -->
         <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-jdk</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Maven has to build these two first, since the tests of the architecture, the API and the parts read their classes. -->
     <dependency>
       <groupId>dev.slipway</groupId>
       <artifactId>slipway-quickstart</artifactId>
@@ -475,7 +475,6 @@
                 <dependency>dev.slipway:slipway-tls</dependency>
                 <dependency>dev.slipway:slipway-page</dependency>
                 <!-- Read by the tests of the architecture and of the API. -->
-                <dependency>dev.slipway:slipway-cli</dependency>
                 <dependency>dev.slipway:slipway-quickstart</dependency>
                 <dependency>dev.slipway:slipway-consumers</dependency>
                 <dependency>dev.slipway:slipway-k3s</dependency>

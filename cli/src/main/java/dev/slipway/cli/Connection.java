@@ -18,11 +18,26 @@ final class Connection implements AutoCloseable {
   private static final String TIMEOUT = "--timeout";
 
   private final Invocation call;
-  private final KubernetesClient client;
+  private final KubernetesTarget plain;
+  private final String place;
+  private final Runnable closeClient;
 
-  private Connection(Invocation call, KubernetesClient client) {
+  /**
+   * Creates a connection.
+   *
+   * @param plain the target without the options of the flags
+   * @param place the description of the Kubernetes cluster
+   */
+  Connection(Invocation call, KubernetesTarget plain, String place, Runnable closeClient) {
     this.call = call;
-    this.client = client;
+    this.plain = plain;
+    this.place = place;
+    this.closeClient = closeClient;
+  }
+
+  /** Opens the connections of a command. It is the user object of each subcommand. */
+  interface Factory {
+    Connection open(Invocation call);
   }
 
   static void addFlags(CommandSpec command, String ofNamespace) {
@@ -61,9 +76,23 @@ final class Connection implements AutoCloseable {
   }
 
   static Connection open(Invocation call) {
-    WarningHandler.install(call.streams().err());
     call.value(TIMEOUT, Duration.class).ifPresent(call.cancellation()::after);
-    return new Connection(call, new KubernetesClientBuilder().withConfig(config(call)).build());
+    return ((Factory) call.parsed().commandSpec().userObject()).open(call);
+  }
+
+  /** Connects as the flags and the environment say, and takes over the logging of this JVM. */
+  static Connection ofEnvironment(Invocation call) {
+    WarningHandler.install(call.streams().err());
+    KubernetesClient client = new KubernetesClientBuilder().withConfig(config(call)).build();
+    String account =
+        context(client.getConfiguration())
+            .map(context -> "context " + context)
+            .orElse("with the account of this pod");
+    return new Connection(
+        call,
+        KubernetesTarget.of(client),
+        account + " (" + client.getMasterUrl() + ")",
+        client::close);
   }
 
   private static Config config(Invocation call) {
@@ -111,7 +140,7 @@ final class Connection implements AutoCloseable {
 
   /** Returns the target with the options of the flags. */
   KubernetesTarget target() {
-    return TargetFlags.apply(call, KubernetesTarget.of(client))
+    return TargetFlags.apply(call, plain)
         .progress(event -> call.streams().err().println(Messages.spell(event.toString())));
   }
 
@@ -126,20 +155,11 @@ final class Connection implements AutoCloseable {
 
   /** Prints where a change would be made. */
   void announce(String name, String namespace) {
-    call.streams()
-        .err()
-        .printf(
-            "Cluster %s in namespace %s, %s (%s)%n",
-            name,
-            namespace,
-            context(client.getConfiguration())
-                .map(context -> "context " + context)
-                .orElse("with the account of this pod"),
-            client.getMasterUrl());
+    call.streams().err().printf("Cluster %s in namespace %s, %s%n", name, namespace, place);
   }
 
   @Override
   public void close() {
-    client.close();
+    closeClient.run();
   }
 }

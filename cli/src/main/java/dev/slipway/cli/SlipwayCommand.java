@@ -30,10 +30,16 @@ final class SlipwayCommand {
 
   private final Streams streams;
   private final Cancellation cancellation;
+  private final Connection.Factory connections;
 
   SlipwayCommand(Streams streams, Cancellation cancellation) {
+    this(streams, cancellation, Connection::ofEnvironment);
+  }
+
+  SlipwayCommand(Streams streams, Cancellation cancellation, Connection.Factory connections) {
     this.streams = streams;
     this.cancellation = cancellation;
+    this.connections = connections;
   }
 
   private static Subcommand subcommand(String name) {
@@ -132,8 +138,8 @@ final class SlipwayCommand {
         .setInterpolateVariables(false);
   }
 
-  private static CommandSpec command() {
-    CommandSpec command = CommandSpec.create();
+  private CommandSpec command() {
+    CommandSpec command = CommandSpec.wrapWithoutInspection(connections);
     command
         .usageMessage()
         .abbreviateSynopsis(true)

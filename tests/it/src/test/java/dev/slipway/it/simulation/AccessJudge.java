@@ -1,11 +1,13 @@
 package dev.slipway.it.simulation;
 
+import dev.slipway.core.model.ClusterSpec;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 
 /**
  * The invariant that a principal that was locked out by hand reads again only if a caller has
@@ -25,6 +27,15 @@ final class AccessJudge {
 
   /** Whether the running call has asked to turn security off. */
   private boolean endsSecurity;
+
+  /** The ALLOW ACLs of the specified users after the last finished deployment. */
+  private final Set<AclBinding> granted = new HashSet<>();
+
+  /** The granted ACLs that were removed by hand. */
+  private final Set<AclBinding> revoked = new HashSet<>();
+
+  /** The principals whose revoked ACLs the running call may restore. */
+  private Predicate<String> mayRestore = principal -> true;
 
   AccessJudge(Simulation simulation) {
     this.simulation = simulation;
@@ -58,14 +69,74 @@ final class AccessJudge {
     denials.stream().filter(acl -> principals.test(acl.entry().principal())).forEach(accepted::add);
   }
 
+  /** Notes that some ACLs are removed by hand. */
+  void revoke(Predicate<AclBinding> which) {
+    granted.stream().filter(which).forEach(revoked::add);
+  }
+
+  /** Notes that the running call may restore the ALLOW ACLs of only some principals. */
+  void restoreOnly(Predicate<String> principals) {
+    mayRestore = principals;
+  }
+
+  /** Notes that the stored specification no longer tells which ACLs some principals have had. */
+  void forgetGrants(Predicate<String> principals) {
+    granted.removeIf(acl -> principals.test(acl.entry().principal()));
+    revoked.retainAll(granted);
+  }
+
+  /** Notes that a deployment has created all ACLs of a specification. */
+  void finish(ClusterSpec spec) {
+    List<String> users =
+        spec.security().stream()
+            .flatMap(security -> security.users().stream())
+            .map(user -> "User:" + user.name())
+            .toList();
+    kafka.acls.stream()
+        .filter(acl -> acl.entry().permissionType() == AclPermissionType.ALLOW)
+        .filter(acl -> users.contains(acl.entry().principal()))
+        .forEach(granted::add);
+  }
+
   /** Notes the end of a call. A denial that it has left counts again. */
   void end() {
     denials.removeIf(acl -> accepted.contains(acl) && !kafka.acls.contains(acl));
     accepted.clear();
     endsSecurity = false;
+    mayRestore = principal -> true;
   }
 
   void check() {
+    checkDenials();
+    List<AclBinding> restored = revoked.stream().filter(kafka.acls::contains).toList();
+    restored.forEach(revoked::remove);
+    restored.stream()
+        .map(acl -> acl.entry().principal())
+        .filter(mayRestore.negate())
+        .forEach(
+            principal ->
+                simulation.require(
+                    !readsOnlyBy(principal, restored),
+                    principal + " had lost its ACLs, and reads again"));
+  }
+
+  /** Checks whether a principal can read a topic that it couldn't read without some ACLs. */
+  private boolean readsOnlyBy(String principal, List<AclBinding> acls) {
+    List<AclBinding> others = kafka.acls.stream().filter(acl -> !acls.contains(acl)).toList();
+    for (ServerProcess broker : kafka.brokers()) {
+      ModelAuthorizer with = kafka.authorizer(broker);
+      ModelAuthorizer without = new ModelAuthorizer(others, with.settings());
+      for (String topic : kafka.topics.keySet()) {
+        if (with.allows(principal, AclOperation.READ, topic)
+            && !without.allows(principal, AclOperation.READ, topic)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void checkDenials() {
     for (AclBinding denial : denials) {
       for (String principal : PRINCIPALS) {
         for (String topic : kafka.topics.keySet()) {

@@ -25,11 +25,16 @@ final class Advice {
     int begin = failure.message().indexOf("fix: ");
     String fix = begin < 0 ? "" : failure.message().substring(begin);
     List<Risk.Kind> risks =
-        Stream.of(Risk.Kind.values()).filter(kind -> fix.contains("Risk.Kind." + kind)).toList();
+        Stream.of(Risk.Kind.values())
+            .filter(
+                kind ->
+                    fix.contains("Risk.Kind." + kind)
+                        || fix.matches("(?s).*--accept-risk \\S*" + WalkCommands.word(kind) + ".*"))
+            .toList();
     Call failed = failure.call();
     if (!risks.isEmpty()
-        || fix.contains("forceConflicts()")
-        || fix.contains("deleteEmptiedVolumes()")) {
+        || options(fix).contains(Option.FORCE)
+        || options(fix).contains(Option.DELETE_EMPTIED_VOLUMES)) {
       return Optional.of(failed.with(options(fix), risks));
     }
     if (fix.contains("recoverPartitions()")) {
@@ -68,7 +73,8 @@ final class Advice {
             Option.DELETE_EMPTIED_VOLUMES)
         .entrySet()
         .stream()
-        .filter(option -> advice.contains(option.getKey()))
+        .filter(
+            option -> advice.contains(option.getKey()) || advice.contains(option.getValue().flag))
         .map(Map.Entry::getValue)
         .toList();
   }

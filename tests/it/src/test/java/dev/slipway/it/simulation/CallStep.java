@@ -110,7 +110,7 @@ enum CallStep implements Walk.Kind {
     }
   }
 
-  private static Call withOptions(Call call, Dice dice) {
+  static Call withOptions(Call call, Dice dice) {
     return call.with(
         Stream.of(Option.values())
             .filter(option -> dice.chance(option == Option.HOLD ? 50 : 15))
@@ -161,6 +161,7 @@ enum CallStep implements Walk.Kind {
                   () -> {
                     walk.records.giveUp(topic -> true);
                     walk.access.lift(denial -> true);
+                    walk.access.forgetGrants(principal -> true);
                     walk.irreversible.requestDeletion(name -> true);
                   });
               kafka.deleteWithVolumes();

@@ -43,13 +43,22 @@ final class IrreversibleJudge {
 
   /** Notes that a caller asks to finalize the version and the quorum of a specification. */
   void requestFinalization(ClusterSpec spec) {
-    raise(
+    finalized(spec).forEach(this::raise);
+  }
+
+  /** Checks whether a specification has a version or a quorum that nobody has asked to finalize. */
+  boolean isHeld(ClusterSpec stored) {
+    return finalized(stored).entrySet().stream()
+        .anyMatch(one -> one.getValue() > limits.getOrDefault(one.getKey(), one.getValue()));
+  }
+
+  private static Map<String, Long> finalized(ClusterSpec spec) {
+    return Map.of(
         "the finalized version",
         release(
-            spec.kafka().settings().getOrDefault(ServerProcess.PROTOCOL, spec.kafka().version())));
-    if (!(spec.quorum() instanceof ZooKeeperSpec)) {
-      raise("the controllers that can't return to ZooKeeper", 1);
-    }
+            spec.kafka().settings().getOrDefault(ServerProcess.PROTOCOL, spec.kafka().version())),
+        "the controllers that can't return to ZooKeeper",
+        spec.quorum() instanceof ZooKeeperSpec ? 0L : 1L);
   }
 
   /** Sets what the running call may delete, such as {@code topic orders}. */

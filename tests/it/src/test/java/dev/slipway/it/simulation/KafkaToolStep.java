@@ -158,16 +158,7 @@ enum KafkaToolStep implements Walk.Kind {
                   AclPermissionType.DENY));
         }
       }
-      case REMOVE_ACLS -> {
-        String principal = "User:" + dice.of(user, "*");
-        Predicate<AclBinding> isRemoved = acl -> acl.entry().principal().equals(principal);
-        walk.byHand(
-            "kafka-acls --remove all of " + principal,
-            () -> {
-              walk.access.lift(isRemoved);
-              kafka.acls.removeIf(isRemoved);
-            });
-      }
+      case REMOVE_ACLS -> removeAcls(walk, dice.of(user, "*"));
       case REASSIGN -> {
         List<Integer> target =
             dice.of(List.of(broker), List.of(broker, (broker + 1) % 3), List.of(2, 0, 1));
@@ -225,7 +216,7 @@ enum KafkaToolStep implements Walk.Kind {
     return Stream.ofNullable(kafka.topics.get(topic)).map(one -> one.partitions.get(0));
   }
 
-  private static void configure(
+  static void configure(
       Walk walk, ConfigResource.Type type, String entity, String ofTopic, Optional<String> value) {
     boolean isTopic = type == ConfigResource.Type.TOPIC;
     String name = isTopic ? ofTopic : "log." + ofTopic;
@@ -255,6 +246,17 @@ enum KafkaToolStep implements Walk.Kind {
   static boolean lockOut(Walk walk, String user) {
     return serves(walk)
         && add(walk, acl(user, "*", PatternType.LITERAL, AclOperation.ALL, AclPermissionType.DENY));
+  }
+
+  static void removeAcls(Walk walk, String user) {
+    Predicate<AclBinding> isRemoved = acl -> acl.entry().principal().equals("User:" + user);
+    walk.byHand(
+        "kafka-acls --remove all of User:" + user,
+        () -> {
+          walk.access.lift(isRemoved);
+          walk.access.revoke(isRemoved);
+          walk.kafka.acls.removeIf(isRemoved);
+        });
   }
 
   private static AclBinding acl(

@@ -27,6 +27,7 @@ final class Walk {
   final AccessJudge access;
   final IrreversibleJudge irreversible;
   final WalkCalls calls;
+  final WalkCommands commands;
 
   /** The cluster of another tool with which the walk has begun, until its takeover is finished. */
   Optional<ForeignRelease> foreign = Optional.empty();
@@ -41,6 +42,7 @@ final class Walk {
     this.access = new AccessJudge(simulation);
     this.irreversible = new IrreversibleJudge(simulation);
     this.calls = new WalkCalls(this, spec);
+    this.commands = new WalkCommands(this);
   }
 
   /** A kind of step. */
@@ -73,8 +75,14 @@ final class Walk {
   /** Returns the steps of a seed. */
   static List<Step> steps(long seed, int count) {
     List<Kind> kinds =
-        Stream.<Kind[]>of(CallStep.values(), KafkaToolStep.values(), KubectlStep.values())
+        Stream.<Kind[]>of(
+                CallStep.values(),
+                CommandStep.values(),
+                KafkaToolStep.values(),
+                KubectlStep.values())
             .flatMap(Stream::of)
+            // The command has the faults that CommandSimulationTest shows.
+            .filter(kind -> !(kind instanceof CommandStep) || Boolean.getBoolean("walk.command"))
             .toList();
     int[] weights = kinds.stream().mapToInt(Kind::weight).toArray();
     Dice dice = new Dice(seed, seed);
@@ -138,6 +146,7 @@ final class Walk {
                         .build())
                 .create();
             new Caller(simulation).target.deploy(spec).close();
+            walk.tell(() -> walk.access.finish(spec));
           }
         });
     return walk;

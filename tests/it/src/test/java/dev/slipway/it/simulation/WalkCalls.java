@@ -38,10 +38,16 @@ final class WalkCalls {
   /** The time without a write after which a call is killed. It affects no verdict. */
   private static final Timeout MAX_SILENCE = Timeout.adaptive(Duration.ofSeconds(3));
 
+  /** The words by which a reader of a diff recognizes a move to other volumes. */
+  static final String MOVE_RISK = "volumes are deleted, and the data has one copy fewer";
+
   private final Walk walk;
   private final Simulation simulation;
   private ClusterSpec stored;
   private boolean hasEndedEarly;
+
+  /** Whether somebody has used a tool of Kafka during the last call. */
+  private volatile boolean isOvertaken;
 
   /**
    * The storage of the brokers to which callers have agreed to move, in calls that may be
@@ -57,33 +63,54 @@ final class WalkCalls {
     this.stored = spec;
   }
 
-  /** The options of a target. */
+  /** The options of a target, with their flags. */
   enum Option {
-    HOLD,
-    FORCE,
-    DELETE_EMPTIED_VOLUMES,
-    THROTTLE
+    HOLD("--hold-before-finalizing"),
+    FORCE("--force-conflicts"),
+    DELETE_EMPTIED_VOLUMES("--delete-emptied-volumes"),
+    THROTTLE("--throttle-replication=1Mi");
+
+    final String flag;
+
+    Option(String flag) {
+      this.flag = flag;
+    }
   }
 
-  /**
-   * A call that can be repeated.
-   *
-   * @param isDeployment whether it is {@code deploy}
-   */
+  /** The ways to call Slipway. */
+  enum Way {
+    /** The method {@code deploy}. */
+    DEPLOY,
+    /** Another method. */
+    METHOD,
+    /** The command {@code apply}. */
+    APPLY,
+    /** A command that only reads. */
+    QUERY
+  }
+
+  /** A call that can be repeated. */
   record Call(
       String text,
       Set<Option> options,
       Set<Risk.Kind> risks,
-      boolean isDeployment,
+      Way way,
       BiConsumer<Call, KubernetesTarget> work) {
 
     static Call of(String text, Consumer<KubernetesTarget> work) {
-      return new Call(text, Set.of(), Set.of(), false, (call, target) -> work.accept(target));
+      return new Call(text, Set.of(), Set.of(), Way.METHOD, (call, target) -> work.accept(target));
+    }
+
+    boolean isDeployment() {
+      return way == Way.DEPLOY || way == Way.APPLY;
+    }
+
+    boolean isCommand() {
+      return way == Way.APPLY || way == Way.QUERY;
     }
 
     Call with(Collection<Option> moreOptions, Collection<Risk.Kind> moreRisks) {
-      return new Call(
-          text, union(options, moreOptions), union(risks, moreRisks), isDeployment, work);
+      return new Call(text, union(options, moreOptions), union(risks, moreRisks), way, work);
     }
 
     private static <T> Set<T> union(Collection<T> some, Collection<T> others) {
@@ -99,12 +126,27 @@ final class WalkCalls {
     }
   }
 
-  /** A call that has failed, with the message that its caller has got. */
-  record Failure(Call call, String message) {}
+  /**
+   * A call that has failed, with the message that its caller has got.
+   *
+   * @param isOvertaken whether somebody has made a change by hand while it ran
+   */
+  record Failure(Call call, String message, boolean isKilled, boolean isOvertaken) {}
 
   /** Returns the specification that is stored, or that was stored last. */
   ClusterSpec stored() {
     return stored;
+  }
+
+  /** Checks whether the cluster has its state, which a deletion removes. */
+  boolean hasState() {
+    return simulation
+            .client
+            .configMaps()
+            .inNamespace(simulation.namespace)
+            .withName(Layout.CLUSTER + "-slipway")
+            .get()
+        != null;
   }
 
   /** Checks whether a call has failed after a write, since this was last asked. */
@@ -125,7 +167,7 @@ final class WalkCalls {
         "deploy: " + edit.text(),
         Set.of(),
         Set.of(),
-        true,
+        Way.DEPLOY,
         (call, target) -> {
           request(call, spec, true, setting -> false);
           target.deploy(spec).close();
@@ -138,7 +180,7 @@ final class WalkCalls {
         text,
         Set.of(),
         Set.of(),
-        true,
+        Way.DEPLOY,
         (call, target) -> {
           request(call, stored, false, setting -> false);
           target.deploy(stored).close();
@@ -152,7 +194,7 @@ final class WalkCalls {
         "diff and deployApproved: " + edit.text(),
         Set.of(),
         Set.of(),
-        false,
+        Way.METHOD,
         (call, target) -> {
           Summary summary = target.diff(spec).summary();
           Predicate<String> hasRead =
@@ -168,8 +210,8 @@ final class WalkCalls {
                       setting.topic().isEmpty()
                           ? "log\\." + setting.name().replace(".ms", "")
                           : setting.topic() + " " + setting.name()));
-          if (hasRead.test("volumes are deleted, and the data has one copy fewer")) {
-            walk.tell(() -> agreedStorage.add(spec.kafka().storage()));
+          if (hasRead.test(MOVE_RISK)) {
+            agreeToMove(spec);
           }
           walk.tell(
               () ->
@@ -185,7 +227,7 @@ final class WalkCalls {
         "update: " + edit.text(),
         Set.of(),
         Set.of(),
-        false,
+        Way.METHOD,
         (call, target) ->
             simulation
                 .callerOf(target)
@@ -230,7 +272,13 @@ final class WalkCalls {
         .findFirst();
   }
 
-  private void request(
+  /** Notes that a caller agrees to move the brokers to the volumes of a specification. */
+  void agreeToMove(ClusterSpec spec) {
+    walk.tell(() -> agreedStorage.add(spec.kafka().storage()));
+  }
+
+  /** Tells the judges that a call asks for a specification. */
+  void request(
       Call call, ClusterSpec spec, boolean finalizes, Predicate<RecordJudge.Setting> isApproved) {
     walk.tell(
         () -> {
@@ -285,6 +333,7 @@ final class WalkCalls {
                   () -> {
                     if (!caller.isKilled()) {
                       walk.note("  while the call runs:");
+                      isOvertaken = true;
                       tool.run(walk, own);
                       walk.produce();
                     }
@@ -298,8 +347,11 @@ final class WalkCalls {
     return run(call, new Caller(simulation));
   }
 
-  private boolean run(Call call, Caller caller) {
+  boolean run(Call call, Caller caller) {
     walk.note(call.toString());
+    isOvertaken = false;
+    ClusterSpec before = stored;
+    boolean hadState = hasState();
     boolean isDegraded = simulation.read(() -> !simulation.kubernetes.pending.isEmpty());
     simulation.change("a call begins", () -> {});
     Future<Optional<RuntimeException>> running =
@@ -310,7 +362,7 @@ final class WalkCalls {
                         call,
                         configured(
                             isDegraded ? target.readyWithin(SHORT_LIMIT) : target,
-                            call.options())));
+                            call.isCommand() ? Set.of() : call.options())));
     Deadline.never()
         .until(
             Duration.ofMillis(2),
@@ -342,7 +394,9 @@ final class WalkCalls {
             e ->
                 new Failure(
                     call,
-                    caller.isKilled() ? "fix: repeat the call" : String.valueOf(e.getMessage())));
+                    caller.isKilled() ? "fix: repeat the call" : String.valueOf(e.getMessage()),
+                    caller.isKilled(),
+                    isOvertaken));
     stored =
         DeployedSpec.read(
                 TargetContext.of(new Caller(simulation).options),
@@ -353,7 +407,10 @@ final class WalkCalls {
         () -> {
           walk.records.end(stored, failure.isEmpty());
           walk.access.end();
+          walk.access.forgetGrants(
+              principal -> !hadState || !user(before, principal).equals(user(stored, principal)));
           if (failure.isEmpty() && call.isDeployment()) {
+            walk.access.finish(stored);
             agreedStorage.clear();
           }
           walk.irreversible.requestDeletion(this::isMoving);

@@ -70,6 +70,7 @@ class WalkTest {
                     RecordJudge.Setting.class,
                     AccessJudge.class,
                     IrreversibleJudge.class,
+                    ExitCodeJudge.class,
                     Cleanup.class,
                     ModelAuthorizer.class))
         .flatExtracting(JavaClass::getDirectDependenciesFromSelf)

@@ -13,6 +13,7 @@
  * ModelContractTest}.
  *
  * <p>A {@code Walk} takes random steps, and judges only their outcomes. Add a public call to {@code
- * CallStep}, and a change by hand to {@code KafkaToolStep} or {@code KubectlStep}.
+ * CallStep}, a verb of the command to {@code CommandStep}, and a change by hand to {@code
+ * KafkaToolStep} or {@code KubectlStep}.
  */
 package dev.slipway.it.simulation;

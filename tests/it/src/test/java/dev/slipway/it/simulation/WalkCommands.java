@@ -1,0 +1,180 @@
+package dev.slipway.it.simulation;
+
+import dev.slipway.cli.CommandRun;
+import dev.slipway.core.json.SpecJson;
+import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.it.simulation.WalkCalls.Call;
+import dev.slipway.it.simulation.WalkCalls.Way;
+import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.Risk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The calls of a walk that run the command {@code slipway}. It tells the judges what the arguments
+ * ask for: the changes of the file, but no end of a change by hand or of a hold.
+ */
+final class WalkCommands {
+
+  private static final SpecJson JSON = SpecJson.create();
+  private static final Pattern APPROVAL = Pattern.compile("(?m)^Approval: (\\S+)");
+
+  private final Walk walk;
+  private final Simulation simulation;
+  private final ExitCodeJudge exitCodes;
+
+  WalkCommands(Walk walk) {
+    this.walk = walk;
+    this.simulation = walk.simulation;
+    this.exitCodes = new ExitCodeJudge(simulation);
+  }
+
+  /** An exit code that reports a failure, with the error that the command has printed. */
+  static final class Failed extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    Failed(CommandRun run) {
+      super(
+          "exit code "
+              + run.exitCode()
+              + run.err().replaceFirst("(?ms).*?(^error|^<stdin>|\\z)", ", $1"));
+    }
+  }
+
+  /** Returns the name of a risk in {@code --accept-risk}. */
+  static String word(Risk.Kind kind) {
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns an {@code apply} that accepts the risks of its call. */
+  Call apply(Edit edit, boolean acceptsNotCompared) {
+    ClusterSpec spec = edit.function().apply(walk.calls.stored());
+    return call(
+        "slipway apply: " + edit.text() + (acceptsNotCompared ? ", even if not compared," : ""),
+        Way.APPLY,
+        (call, target) -> {
+          List<String> accepted =
+              Stream.concat(
+                      call.risks().stream().map(WalkCommands::word),
+                      Stream.of("not-compared").filter(any -> acceptsNotCompared))
+                  .toList();
+          request(call, spec, call.risks(), false);
+          apply(
+              call,
+              target,
+              spec,
+              accepted.isEmpty()
+                  ? List.of()
+                  : List.of("--accept-risk", String.join(",", accepted)));
+        });
+  }
+
+  /** Returns a {@code diff}, and an {@code apply} with its approval. Only that is repeated. */
+  Call applyApproved(Edit edit) {
+    ClusterSpec spec = edit.function().apply(walk.calls.stored());
+    StringBuilder approval = new StringBuilder();
+    return call(
+        "slipway diff and apply --approval: " + edit.text(),
+        Way.APPLY,
+        (call, target) -> {
+          if (approval.isEmpty()) {
+            CommandRun diff = diff(call, target, spec);
+            // A diff without changes prints no approval.
+            approval.append(
+                diff.exitCode() == 0 ? "none" : approval(diff).orElseThrow(() -> new Failed(diff)));
+            if (diff.out().contains(WalkCalls.MOVE_RISK)) {
+              walk.calls.agreeToMove(spec);
+            }
+          }
+          request(call, spec, Set.of(Risk.Kind.values()), true);
+          apply(call, target, spec, List.of("--approval", approval.toString()));
+        });
+  }
+
+  Call diff(Edit edit) {
+    ClusterSpec spec = edit.function().apply(walk.calls.stored());
+    return call(
+        "slipway diff: " + edit.text(), Way.QUERY, (call, target) -> diff(call, target, spec));
+  }
+
+  Call status() {
+    return call(
+        "slipway status",
+        Way.QUERY,
+        (call, target) -> {
+          CommandRun run =
+              CommandRun.of(
+                  target, "", List.of("status", Layout.CLUSTER, "-n", simulation.namespace));
+          walk.note("  exit code " + run.exitCode());
+          exitCodes.checkStatus(run, simulation.callerOf(target).parts);
+        });
+  }
+
+  /** Repeats the last call with the same arguments, if it was interrupted. */
+  void retry() {
+    walk.calls
+        .lastFailure()
+        .filter(failure -> failure.isKilled() || failure.message().startsWith("exit code 3"))
+        .ifPresent(
+            first -> {
+              walk.note("the same call again:");
+              if (!walk.calls.run(first.call()) && !first.isOvertaken()) {
+                exitCodes.checkRetry(walk.calls.lastFailure().orElseThrow().message());
+              }
+            });
+  }
+
+  private static Call call(String text, Way way, BiConsumer<Call, KubernetesTarget> work) {
+    return new Call(text, Set.of(), Set.of(), way, work);
+  }
+
+  private static Optional<String> approval(CommandRun diff) {
+    return APPROVAL.matcher(diff.out()).results().map(line -> line.group(1)).findFirst();
+  }
+
+  private void request(Call call, ClusterSpec spec, Set<Risk.Kind> accepted, boolean isApproved) {
+    ClusterSpec stored = walk.calls.stored();
+    boolean hasState = walk.calls.hasState();
+    boolean keepsHold = hasState && simulation.read(() -> walk.irreversible.isHeld(stored));
+    if (accepted.contains(Risk.Kind.DELETES_DATA)
+        && !spec.kafka().storage().equals(stored.kafka().storage())) {
+      walk.calls.agreeToMove(spec);
+    }
+    walk.calls.request(
+        call, spec, accepted.contains(Risk.Kind.IRREVERSIBLE) && !keepsHold, setting -> false);
+    walk.tell(() -> walk.access.restoreOnly(principal -> isApproved || !hasState));
+  }
+
+  private CommandRun diff(Call call, KubernetesTarget target, ClusterSpec spec) {
+    CommandRun run = run("diff", call, target, spec, List.of());
+    exitCodes.checkDiff(run, spec, simulation.callerOf(target).parts);
+    return run;
+  }
+
+  private void apply(Call call, KubernetesTarget target, ClusterSpec spec, List<String> consent) {
+    CommandRun run = run("apply", call, target, spec, consent);
+    exitCodes.checkApply(run, spec, simulation.callerOf(target).parts);
+    if (run.exitCode() != 0) {
+      throw new Failed(run);
+    }
+  }
+
+  private CommandRun run(
+      String verb, Call call, KubernetesTarget target, ClusterSpec spec, List<String> consent) {
+    List<String> arguments = new ArrayList<>(List.of(verb, "-"));
+    arguments.addAll(consent);
+    call.options().forEach(option -> arguments.add(option.flag));
+    CommandRun run = CommandRun.of(target, JSON.write(spec), arguments);
+    if (simulation.callerOf(target).isKilled()) {
+      // A process that is killed has no exit code of its own.
+      throw new Caller.Killed();
+    }
+    return run;
+  }
+}
