@@ -4,7 +4,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Changes.Change;
-import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +90,7 @@ record Announcements(
                         || isListed(write)
                         || keepsValue(write, settingsAfterwards)
                         || followsFromStep(write)
+                        || new StagedWrites(diff).contains(write)
                         || followsFromTakeover(write, writes)
                         || endsReload(write)))
         .toList();
@@ -203,13 +203,6 @@ record Announcements(
    * later.
    */
   private boolean followsFromStep(Write write) {
-    boolean isStaged =
-        hasStep(
-            Step.Kind.REPEAT,
-            Step.Kind.MIGRATE,
-            Step.Kind.FINISH,
-            Step.Kind.UNSECURE,
-            Step.Kind.ADOPT);
     return switch (write.resource()) {
       case "topic" ->
           (write.detail().equals("replicas") && hasStep(Step.Kind.DRAIN))
@@ -222,32 +215,20 @@ record Announcements(
               && !write.deletesSetting();
       case "broker" ->
           write.detail().contains("listener")
-              && (isStaged
-                  || hasStep(Step.Kind.ADVERTISE)
+              && (hasStep(Step.Kind.ADVERTISE)
                   || (write.detail().endsWith("ssl.keystore.location")
                       && (hasStep(Step.Kind.CREDENTIALS) || lacks("certificates"))));
-      case "cluster" ->
-          write.request().equals("returnToZooKeeper")
-              ? hasStep(Step.Kind.MIGRATE)
-              // Voters join again with the listeners of a change between plaintext and TLS.
-              : write.request().endsWith("RaftVoter")
-                  && hasStep(Step.Kind.REPEAT, Step.Kind.UNSECURE);
-      case "persistentvolumeclaims" ->
-          isStaged
-              && (!write.request().equals("DELETE") || diff.summary().has(Risk.Kind.DELETES_DATA));
-      case "namespaces" -> false;
       // Certificates and files get the addresses that are assigned later.
       case "secrets", "configmaps" ->
-          isStaged || (hasStep(Step.Kind.ADVERTISE) && write.request().equals("PATCH"));
+          hasStep(Step.Kind.ADVERTISE) && write.request().equals("PATCH");
       // A server that is removed restarts first if it leads. Only the summary counts it.
       case "pods" ->
-          isStaged
-              || (write.name().contains("-zookeeper-")
-                  && diff.summary().restarts()
-                      > diff.changes().stream()
-                          .filter(change -> change.action() == Action.RESTART)
-                          .count());
-      default -> isStaged;
+          write.name().contains("-zookeeper-")
+              && diff.summary().restarts()
+                  > diff.changes().stream()
+                      .filter(change -> change.action() == Action.RESTART)
+                      .count();
+      default -> false;
     };
   }
 

@@ -51,6 +51,38 @@ class AnnouncementsTest {
     assertThat(accepts(Set.of(), List.of(change), write)).isEqualTo(row.getBoolean(7));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "FINISH, RESTART, all brokers, DELETE, pods, shop-broker-1, true",
+    "FINISH, RESTART, all brokers, PATCH, configmaps, shop-broker, true",
+    "FINISH, RESTART, all brokers, DELETE, pods, shop-zookeeper-1, false",
+    "FINISH, RESTART, all brokers, DELETE, configmaps, shop-broker, false",
+    "FINISH, RESTART, all brokers, DELETE, statefulsets, shop-broker, false",
+    "FINISH, RESTART, all brokers, PATCH, services, shop-bootstrap, false",
+    "FINISH, RESTART, all brokers, PATCH, secrets, shop-ca, false",
+    "FINISH, RESTART, all brokers, PATCH, persistentvolumeclaims, data-shop-broker-0, false",
+    "MIGRATE, REMOVE, ZooKeeper, DELETE, services, shop-zookeeper-client, true",
+    "MIGRATE, REMOVE, ZooKeeper, DELETE, services, shop-broker, false",
+    "MIGRATE, REMOVE, ZooKeeper, DELETE, persistentvolumeclaims, data-shop-zookeeper-0, false",
+    "MIGRATE, CREATE, controllers, PATCH, statefulsets, shop-controller, true",
+    "MIGRATE, CREATE, controllers, DELETE, pods, shop-broker-0, false",
+    "MIGRATE, CREATE, controllers, returnToZooKeeper, cluster, '', false",
+    "REPEAT, PATCH, ZooKeeper, removeRaftVoter, cluster, '', false",
+    "REPEAT, RESTART, all nodes, PATCH, secrets, shop-ca, true",
+    "REPEAT, RESTART, all nodes, DELETE, secrets, shop-ca, false",
+    "ADOPT, PATCH, Service a/shop-broker, DELETE, services, shop-broker, false"
+  })
+  void needsSameVerbAndNodesInStagedChange(ArgumentsAccessor row) {
+    Change change = new Change(row.get(1, Action.class), row.getString(2), "");
+    Changes diff = new Changes(List.of(new Step(row.get(0, Step.Kind.class), "", List.of(change))));
+    Write write = new Write(row.getString(3), row.getString(4), row.getString(5), "");
+
+    assertThat(
+            new Announcements(diff, Set.of(), Map.of(), List.of())
+                .unannounced(List.of(write), Map.of()))
+        .isEqualTo(row.getBoolean(6) ? List.of() : List.of(write));
+  }
+
   @Test
   void acceptsOnlyLeaseAndNotesAfterEmptyDiff() {
     assertThat(
