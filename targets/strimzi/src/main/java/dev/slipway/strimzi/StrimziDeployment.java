@@ -29,7 +29,6 @@ import dev.slipway.strimzi.internal.deploying.ResourceDeletion;
 import dev.slipway.strimzi.internal.deploying.StatusReader;
 import dev.slipway.strimzi.internal.deploying.StoredSpec;
 import dev.slipway.strimzi.internal.deploying.StrimziAccess;
-import dev.slipway.strimzi.internal.deploying.StrimziCredentials;
 import dev.slipway.strimzi.internal.deploying.Verification;
 import dev.slipway.strimzi.internal.rendering.UnsupportedSecurity;
 import dev.slipway.strimzi.internal.resource.Names;
@@ -63,7 +62,7 @@ public final class StrimziDeployment implements Deployment {
   StrimziDeployment(TargetContext target, ClusterPlan plan) {
     this.target = target;
     this.plan = plan;
-    this.access = new StrimziAccess(target.client(), plan);
+    this.access = new StrimziAccess(target, plan);
     // Other programs connect to these ports without using this library.
     plan.listeners().stream().filter(ListenerPlan::forwarded).forEach(access::addresses);
   }
@@ -150,6 +149,7 @@ public final class StrimziDeployment implements Deployment {
 
   /**
    * {@inheritDoc} The settings contain the credentials from the Secret of the {@code KafkaUser}.
+   * The call waits up to 150 seconds until the operator has reconciled that resource.
    */
   @Override
   public Map<String, Object> clientSettingsAs(String user) {
@@ -185,10 +185,7 @@ public final class StrimziDeployment implements Deployment {
   private Map<String, Object> settings(
       String user, ListenerPlan listener, boolean isForwarded, String addresses) {
     Map<String, Object> settings =
-        new TreeMap<>(
-            new StrimziCredentials(target.client(), plan)
-                .as(user, listener, isForwarded)
-                .clientSettings());
+        new TreeMap<>(access.as(user, listener, isForwarded).clientSettings());
     settings.put("bootstrap.servers", addresses);
     return settings;
   }

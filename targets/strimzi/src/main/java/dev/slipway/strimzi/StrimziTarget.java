@@ -83,7 +83,8 @@ public final class StrimziTarget
 
   /**
    * Takes over fields that another field manager owns, such as {@code kubectl scale}. If
-   * unspecified, the deployment fails before it changes anything, and names the field.
+   * unspecified, the deployment fails before it changes anything, and names the field. A retention
+   * that was raised in a resource, and an added deny rule, stay in both cases.
    */
   @Override
   @CheckReturnValue
@@ -117,9 +118,10 @@ public final class StrimziTarget
    * the specification {@linkplain KafkaSpec#pinVersion() pins} it.
    *
    * <p>The users, the node pools and the {@code Kafka} resource are applied first. The topics
-   * follow when all nodes are ready. Liveness probes allow three minutes for a start, and the topic
-   * and user operators request 100m of CPU. In a secured cluster, Slipway connects as the super
-   * user {@code <cluster>-slipway-tls} or {@code <cluster>-slipway-scram}.
+   * follow when all nodes are ready, but get their longer retentions before a default gets shorter.
+   * Liveness probes allow three minutes for a start, and the topic and user operators request 100m
+   * of CPU. In a secured cluster, Slipway connects as the super user {@code <cluster>-slipway-tls}
+   * or {@code <cluster>-slipway-scram}.
    *
    * <p>A new cluster fails within 20 seconds if no operator watches its namespace. A deployment
    * fails early if the operator refuses a resource ({@code OPERATOR_REFUSED}) or a pod crashes
@@ -167,7 +169,7 @@ public final class StrimziTarget
 
   /**
    * Returns the changes that {@link #deploy} would make to resources, with the fields that differ.
-   * Nothing is changed.
+   * Its risks compare the settings and ACLs with those of the resources. Nothing is changed.
    *
    * @throws InvalidPlanException if Strimzi can't run the specification
    * @throws ApplyException if {@link #deploy} would refuse the change before it begins

@@ -1,7 +1,5 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import dev.slipway.core.facts.BrokerProtocol;
-import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
@@ -12,17 +10,12 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.kubernetes.change.Step;
-import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
-import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.change.OptionChanges;
-import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.preflight.UpgradePreflight;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecOutline;
-import dev.slipway.kubernetes.internal.review.SpecRisks;
-import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -71,6 +64,9 @@ public final class Deployer implements AutoCloseable {
 
   private final RequestExecutor requests = new RequestExecutor();
 
+  /** The requested changes that this deployment has stored last. */
+  private Optional<Set<String>> storedWords = Optional.empty();
+
   public Deployer(TargetContext target, ClusterSpec spec) {
     this.target = target;
     this.spec = spec;
@@ -104,58 +100,47 @@ public final class Deployer implements AutoCloseable {
     return difference;
   }
 
-  public ChangeSet diff() {
-    ResourceDifference difference = difference();
-    RunningKafka running = new RunningKafka(target, client.api(), difference, tracker);
-    List<NotCompared> notCompared =
-        UpgradePreflight.forDiff(() -> running.checkUpgrade(client)).stream().toList();
-    running.prepare(false);
-    List<ChangeStep> steps = difference.steps(namespaces.isMissing());
-    Optional<ClusterSpec> deployed = StoredSpec.read(client, target.providers().json());
-    if (deployed.isPresent()) {
-      return compare(deployed.get(), difference, steps, notCompared);
-    }
-    OptionChanges outline =
-        difference.observed().kafka().isPresent()
-            ? OptionChanges.NONE
-            : SpecOutline.ofNewCluster(difference.plan().spec());
-    return new ChangeSet(
-        steps,
-        outline,
-        List.of(),
-        Set.of(),
-        List.of(),
-        notCompared,
-        "",
-        target.skipped().after(difference.plan().warnings()));
+  /** Compares the cluster, and leaves the manual changes that protect records or deny access. */
+  private ManualChanges compare() {
+    ResourceDifference specified = difference();
+    return new ManualChanges(
+        new DeploymentRequest(target, client, tracker, specified), specified, List.of());
   }
 
-  private ChangeSet compare(
-      ClusterSpec deployed,
-      ResourceDifference difference,
-      List<ChangeStep> steps,
-      List<NotCompared> notCompared) {
-    ClusterPlan before =
-        StrimziPlanner.plan(
-            deployed,
-            client.api(),
-            difference.observed().kafkaVersion(),
-            difference.plan().clusterId());
-    List<ChangeRisk> risks =
-        new ArrayList<>(SpecRisks.of(before, difference.plan(), target.providers().json()));
-    Optional<BrokerProtocol> next = BrokerProtocol.of(difference.plan().spec().kafka());
-    Optional<BrokerProtocol> present =
-        difference.observed().kafkaVersion().flatMap(BrokerProtocol::of);
-    if (next.isPresent() && present.isPresent() && present.get().compareTo(next.get()) < 0) {
-      Delta version = Delta.of(new Subject.Options(), "kafka.version", present.get(), next.get());
-      risks.add(ChangeRisk.ofDeltas(RiskCode.FINALIZED_BY_OPERATOR, List.of(version), next.get()));
+  public ChangeSet diff() {
+    ManualChanges changes = compare();
+    RunningKafka running = new RunningKafka(target, client.api(), changes.difference(), tracker);
+    List<NotCompared> notCompared = new ArrayList<>();
+    UpgradePreflight.forDiff(() -> running.checkUpgrade(client)).ifPresent(notCompared::add);
+    running.prepare(false);
+    if (new ExistingEntities(changes.difference()).mayAdoptRetentions()) {
+      changes = changes.withAdopted(running.readAdoptedTopics(client, notCompared::add));
     }
+    ResourceDifference difference = changes.difference();
+    Optional<ClusterSpec> deployed = StoredSpec.read(client, target.providers().json());
+    LiveRisks live =
+        new LiveRisks(
+            changes,
+            deployed.map(
+                former ->
+                    StrimziPlanner.plan(
+                        former,
+                        client.api(),
+                        difference.observed().kafkaVersion(),
+                        difference.plan().clusterId())));
+    boolean isNew = deployed.isEmpty() && difference.observed().kafka().isEmpty();
     return new ChangeSet(
-        steps,
-        new SpecChanges(deployed, spec, target.providers().json()).changes(),
-        PlannedChanges.of(before, difference.plan()),
+        new RetentionOrder(changes).addTo(difference.steps(namespaces.isMissing())),
+        deployed
+            .map(former -> new SpecChanges(former, spec, target.providers().json()).changes())
+            .orElseGet(
+                () ->
+                    isNew
+                        ? SpecOutline.ofNewCluster(difference.plan().spec())
+                        : OptionChanges.NONE),
+        isNew ? List.of() : live.deltas(),
         Set.of(),
-        risks,
+        isNew ? List.of() : live.risks(target.providers().json()),
         notCompared,
         "",
         target.skipped().after(difference.plan().warnings()));
@@ -180,16 +165,14 @@ public final class Deployer implements AutoCloseable {
                   // Replicas leave the brokers that are removed. The operator makes all other
                   // changes in Kafka.
                   .or(Acceptance.changing(delta -> delta.path().equals(Subject.Topic.REPLICAS))));
+      ManualChanges changes;
       ResourceDifference difference;
-      Resource state =
-          new ResourceRenderer(spec, offline, client.api())
-              .resource(Kind.SECRET, names.state(), "data", StoredSpec.data(json))
-              .annotated(StateVersion.ANNOTATION, StateVersion.OWN);
       try {
-        difference = difference();
+        changes = compare();
+        difference = changes.difference();
         target.warnings().log(difference.plan());
-        dryRun(difference, state);
-        requireOperator(difference);
+        dryRun(changes, state(json, Set.of()));
+        requireOperator(changes);
       } catch (ProvisioningException e) {
         if (isOwnNamespace) {
           target.admission().accept(Acceptance.deleting(Namespace.class::isInstance));
@@ -200,10 +183,17 @@ public final class Deployer implements AutoCloseable {
       RunningKafka running = new RunningKafka(target, client.api(), difference, tracker);
       running.checkUpgrade(client);
       running.prepare(true);
+      if (!difference.leavingBrokers().isEmpty()) {
+        // Moving partitions takes long enough for manual changes.
+        changes = compare();
+      }
+      if (new RetentionOrder(changes).isNeeded()
+          && new ExistingEntities(changes.difference()).mayAdoptRetentions()) {
+        changes = changes.withAdopted(running.readTopicsToProtect(client));
+      }
       lease.recordSteps(List.of("apply the resources", "apply topics"));
       tracker.beginStep(Step.Kind.OPERATOR);
-      client.apply(state, true, false);
-      change(difference, running, lease);
+      change(changes, json, lease);
       return StrimziPlanner.plan(
           spec,
           client.api(),
@@ -214,11 +204,26 @@ public final class Deployer implements AutoCloseable {
     }
   }
 
-  private void dryRun(ResourceDifference difference, Resource state) {
+  private Resource state(String json, Set<String> requested) {
+    return new ResourceRenderer(spec, offline, client.api())
+        .resource(Kind.SECRET, names.state(), "data", StoredSpec.data(json, requested))
+        .annotated(StateVersion.ANNOTATION, StateVersion.OWN);
+  }
+
+  /** Stores the specification with the requested changes that remain, unless these are stored. */
+  private void store(String json, Set<String> requested) {
+    if (!storedWords.equals(Optional.of(requested))) {
+      client.apply(state(json, requested), true, false);
+      storedWords = Optional.of(requested);
+    }
+  }
+
+  private void dryRun(ManualChanges changes, Resource state) {
+    ResourceDifference difference = changes.difference();
     client.apply(state, true, true);
     forEach(
         Stream.of(Kind.values()).flatMap(kind -> difference.changed(kind).stream()).toList(),
-        resource -> client.apply(resource, target.options().force(), true));
+        resource -> changes.dryRun(resource, client, target.options().force()));
   }
 
   private <T> List<T> forEach(List<Resource> resources, Function<Resource, T> request) {
@@ -226,20 +231,21 @@ public final class Deployer implements AutoCloseable {
         resources.stream().<Supplier<T>>map(resource -> () -> request.apply(resource)).toList());
   }
 
-  private Resource apply(Resource resource) {
-    return client.apply(resource, target.options().force(), false);
+  private Resource apply(ManualChanges changes, Resource resource) {
+    return changes.apply(resource, client, target.options().force());
   }
 
   /**
    * Applies the changed resources of a kind, and returns all of that kind as the API server has
    * them.
    */
-  private List<Resource> apply(ResourceDifference difference, Kind kind) {
+  private List<Resource> apply(ManualChanges changes, Kind kind) {
+    ResourceDifference difference = changes.difference();
     Map<String, Resource> all = new LinkedHashMap<>();
     for (Resource resource : difference.rendered(kind)) {
       difference.existing(resource).ifPresent(live -> all.put(live.name(), live));
     }
-    forEach(difference.changed(kind), resource -> apply(forRetry(resource, difference)))
+    forEach(difference.changed(kind), resource -> apply(changes, forRetry(resource, difference)))
         .forEach(applied -> all.put(applied.name(), applied));
     return List.copyOf(all.values());
   }
@@ -258,11 +264,12 @@ public final class Deployer implements AutoCloseable {
   }
 
   /** Creates a new cluster as a paused resource, for which an operator only writes a status. */
-  private void requireOperator(ResourceDifference difference) {
+  private void requireOperator(ManualChanges changes) {
+    ResourceDifference difference = changes.difference();
     if (difference.observed().kafka().filter(kafka -> kafka.json().has("status")).isPresent()) {
       return;
     }
-    Resource kafka = apply(ResourceDifference.paused(difference.kafka(List.of())));
+    Resource kafka = apply(changes, ResourceDifference.paused(difference.kafka(List.of())));
     Duration limit = Collections.min(List.of(FIRST_STATUS, tracker.limit()));
     try (ClusterWatch watch = ClusterWatch.open(client, Kind.KAFKA)) {
       if (watch.await(
@@ -284,14 +291,18 @@ public final class Deployer implements AutoCloseable {
             + ResourceClient.INSTALL);
   }
 
-  private void change(ResourceDifference difference, RunningKafka running, ClusterLease lease) {
+  private void change(ManualChanges changes, String json, ClusterLease lease) {
+    ResourceDifference difference = changes.difference();
+    RetentionOrder order = new RetentionOrder(changes);
+    store(json, order.words(false));
     List<Resource> removedUsers = difference.obsolete(Kind.USER);
     if (!removedUsers.isEmpty()) {
       tracker.report("users", "deleting " + ShortList.of(removedUsers, 20));
       forEach(removedUsers, client::delete);
     }
-    List<Resource> entities = new ArrayList<>(apply(difference, Kind.USER));
-    apply(difference, Kind.CONFIG_MAP);
+    List<Resource> entities = new ArrayList<>(apply(changes, Kind.USER));
+    order.protectTopics(client, requests, tracker, target.options().force());
+    apply(changes, Kind.CONFIG_MAP);
     Set<String> replacedPods =
         difference.changed(Kind.KAFKA).isEmpty()
             ? Set.of()
@@ -299,19 +310,23 @@ public final class Deployer implements AutoCloseable {
                 .map(pod -> pod.getMetadata().getUid())
                 .collect(Collectors.toSet());
     OperatorWait operator = new OperatorWait(client, difference.plan(), tracker, replacedPods);
-    operator.await(applyCluster(difference));
-    running.unregisterRemovedBrokers();
+    List<Resource> cluster = applyCluster(changes);
+    store(json, order.words(true));
+    operator.await(cluster);
+    new RunningKafka(target, client.api(), difference, tracker).unregisterRemovedBrokers();
 
     // Topics come last, since they may need the new brokers.
     lease.recordSteps(List.of("apply topics"));
     tracker.beginStep(Step.Kind.TOPICS);
-    running.requireSpecifiedTopicSettings();
-    entities.addAll(apply(difference, Kind.TOPIC));
+    entities.addAll(apply(compareTopics(changes, operator, entities), Kind.TOPIC));
+    store(json, Set.of());
     if (!entities.isEmpty()) {
       operator.await(entities);
     }
     List<Resource> removedTopics =
-        forEach(difference.obsolete(Kind.TOPIC), topic -> apply(Topics.unmanaged(topic)));
+        forEach(
+            difference.obsolete(Kind.TOPIC),
+            topic -> client.apply(Topics.unmanaged(topic), target.options().force(), false));
     if (!removedTopics.isEmpty()) {
       Topics.awaitUnmanaged(client, removedTopics, tracker.left());
       forEach(removedTopics, topic -> client.delete(client.removeFinalizer(topic)));
@@ -323,17 +338,38 @@ public final class Deployer implements AutoCloseable {
     forEach(difference.obsolete(Kind.CONFIG_MAP), client::delete);
   }
 
+  /** Compares the topics again if any changes, since the nodes may have taken many minutes. */
+  private ManualChanges compareTopics(
+      ManualChanges earlier, OperatorWait operator, List<Resource> users) {
+    if (earlier.difference().changed(Kind.TOPIC).isEmpty()
+        && !new RetentionOrder(earlier).isNeeded()) {
+      return earlier;
+    }
+    ManualChanges changes = earlier.withCurrent(Kind.TOPIC, client);
+    if (!new ExistingEntities(changes.difference()).mayAdoptTopics()) {
+      return changes;
+    }
+    List<Resource> admins = users.stream().filter(user -> names.isAdmin(user.name())).toList();
+    if (!admins.isEmpty()) {
+      operator.await(admins);
+    }
+    return changes.withAdopted(
+        new RunningKafka(target, client.api(), changes.difference(), tracker)
+            .readAdoptedTopics(true));
+  }
+
   /**
    * Applies the {@code Kafka} resource and the pools, and returns them. If both change, the
    * operator is paused in between, or it would restart pods for half of the change, and give a new
    * cluster a random id.
    */
-  private List<Resource> applyCluster(ResourceDifference difference) {
+  private List<Resource> applyCluster(ManualChanges changes) {
+    ResourceDifference difference = changes.difference();
     Observed observed = difference.observed();
     if (observed.isNew() || difference.changesKafkaAndPools()) {
-      apply(ResourceDifference.paused(difference.kafka(observed.of(Kind.POOL))));
+      apply(changes, ResourceDifference.paused(difference.kafka(observed.of(Kind.POOL))));
     }
-    List<Resource> pools = apply(difference, Kind.POOL);
+    List<Resource> pools = apply(changes, Kind.POOL);
     if (observed.kafka().flatMap(kafka -> kafka.text("/status/clusterId")).isEmpty()) {
       for (Resource pool : pools) {
         if (pool.text("/status/clusterId").isEmpty()) {
@@ -344,7 +380,7 @@ public final class Deployer implements AutoCloseable {
     Resource kafka =
         difference.changed(Kind.KAFKA).isEmpty()
             ? observed.kafka().orElseThrow()
-            : apply(difference.kafka(pools));
+            : apply(changes, difference.kafka(pools));
     if (kafka.annotation(Resource.OWN_PAUSE).isPresent()) {
       // An interrupted deletion has paused it, by a patch that no apply undoes.
       client.setPaused(kafka, false);

@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.text.ShortList;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
@@ -76,6 +77,19 @@ record ExistingEntities(ResourceDifference difference) {
   boolean mayAdoptTopics() {
     Observed observed = difference.observed();
     return !addedTopics().isEmpty() && !(observed.isNew() && observed.claims().isEmpty());
+  }
+
+  /** Checks whether such a topic gets a retention or a cleanup policy, while brokers have run. */
+  boolean mayAdoptRetentions() {
+    return difference.observed().hasStarted()
+        && addedTopics().values().stream()
+            .anyMatch(topic -> Retentions.OF_TOPICS.stream().anyMatch(topic.config()::containsKey));
+  }
+
+  /** Returns the topics in Kafka that get their first {@code KafkaTopic}. */
+  List<TopicSpec> adopted(ClusterSpec inKafka) {
+    Set<String> added = addedTopics().keySet();
+    return inKafka.kafka().topics().stream().filter(topic -> added.contains(topic.name())).toList();
   }
 
   private Map<String, Resource> addedTopics() {

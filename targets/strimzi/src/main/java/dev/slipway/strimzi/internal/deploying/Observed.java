@@ -32,6 +32,14 @@ record Observed(Names names, List<Resource> resources, List<PersistentVolumeClai
     return new Observed(names, resources, client.claims(names.selector()));
   }
 
+  /** Returns a copy with the present resources of a kind. */
+  Observed withCurrent(Kind kind, ResourceClient client) {
+    List<Resource> all = new ArrayList<>(resources);
+    all.removeIf(resource -> resource.kind() == kind);
+    all.addAll(client.list(kind));
+    return new Observed(names, all, claims);
+  }
+
   /** Returns the cluster's resources of a kind, whoever has created them. */
   List<Resource> of(Kind kind) {
     return resources.stream()
@@ -51,6 +59,11 @@ record Observed(Names names, List<Resource> resources, List<PersistentVolumeClai
   /** Checks whether the operator has nothing to reconcile yet. */
   boolean isNew() {
     return kafka().isEmpty() || of(Kind.POOL).isEmpty();
+  }
+
+  /** Checks whether the operator has created the nodes, which may have records. */
+  boolean hasStarted() {
+    return !isNew() && kafka().flatMap(kafka -> kafka.text("/status/clusterId")).isPresent();
   }
 
   Optional<String> kafkaVersion() {

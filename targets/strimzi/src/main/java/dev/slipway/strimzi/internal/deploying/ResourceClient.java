@@ -2,6 +2,7 @@ package dev.slipway.strimzi.internal.deploying;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.library.JsonTrees;
@@ -89,8 +90,7 @@ public record ResourceClient(KubernetesWriter writer, ApiVersion api, Names name
 
   Resource resource(Kind kind, GenericKubernetesResource object) {
     ObjectNode json = (ObjectNode) JsonTrees.of(object, client().getKubernetesSerialization());
-    json.withObject("/metadata").remove("managedFields");
-    return new Resource(kind, json);
+    return Resource.ofLive(kind, json, KubernetesWriter.FIELD_MANAGER);
   }
 
   public Optional<Resource> get(Kind kind, String name) {
@@ -178,6 +178,17 @@ public record ResourceClient(KubernetesWriter writer, ApiVersion api, Names name
     request(
         "patch " + resource,
         () -> writer(resource).merge(object(resource), Map.of("metadata", metadata)));
+  }
+
+  /** Sets or removes all retentions and cleanup policies of a resource, whoever owns them. */
+  void replaceRetentions(Resource resource, Map<String, String> settings) {
+    boolean isKafka = resource.kind() == Kind.KAFKA;
+    Map<String, @Nullable String> values = new HashMap<>();
+    (isKafka ? Retentions.OF_BROKERS : Retentions.OF_TOPICS)
+        .forEach(name -> values.put(name, settings.get(name)));
+    Map<String, ?> config = Map.of("config", values);
+    Map<String, ?> patch = Map.of("spec", isKafka ? Map.of("kafka", config) : config);
+    request("patch " + resource, () -> writer(resource).merge(object(resource), patch));
   }
 
   /** Pauses or resumes the reconciliation of a cluster, without changing its other fields. */

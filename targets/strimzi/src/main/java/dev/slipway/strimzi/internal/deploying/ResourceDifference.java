@@ -15,6 +15,7 @@ import dev.slipway.kubernetes.internal.detail.FieldPath;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Resource;
@@ -43,15 +44,38 @@ final class ResourceDifference {
   private final List<Resource> rendered;
   private final Map<String, Resource> existing;
 
+  /** The resources that lose fields of other managers. */
+  private final Set<String> losingFields;
+
   ResourceDifference(ClusterPlan plan, List<Resource> rendered, Observed observed) {
+    this(plan, rendered.stream().map(ResourceDifference::withDigest).toList(), observed, Set.of());
+  }
+
+  private ResourceDifference(
+      ClusterPlan plan, List<Resource> rendered, Observed observed, Set<String> losingFields) {
     this.plan = plan;
     this.observed = observed;
     this.existing = observed.byName();
-    this.rendered =
-        rendered.stream()
-            .map(
-                resource -> resource.annotated(Ownership.APPLIED, hash(resource.json().toString())))
-            .toList();
+    this.rendered = rendered;
+    this.losingFields = losingFields;
+  }
+
+  /** Returns a resource with the annotation by which a later deployment recognizes it. */
+  static Resource withDigest(Resource resource) {
+    return resource.annotated(Ownership.APPLIED, hash(resource.json().toString()));
+  }
+
+  /**
+   * Returns the difference for other resources, which have their digests.
+   *
+   * @param losingFields the kinds and names of those that lose fields of other managers
+   */
+  ResourceDifference withResources(List<Resource> others, Set<String> losingFields) {
+    return new ResourceDifference(plan, others, observed, losingFields);
+  }
+
+  ResourceDifference withObserved(Observed later) {
+    return new ResourceDifference(plan, rendered, later, losingFields);
   }
 
   static String hash(String text) {
@@ -123,12 +147,20 @@ final class ResourceDifference {
 
   /**
    * Checks whether the existing generation covers these pools. A refused one doesn't, so that the
-   * operator tries again.
+   * operator tries again. Nor does one with other rules for metrics, which are only an annotation.
    */
   private boolean coversPools(List<Resource> pools) {
     return leavingBrokers().isEmpty()
         && observed.kafka().filter(Completion::isRefused).isEmpty()
+        && observed
+            .kafka()
+            .flatMap(ResourceDifference::metricRules)
+            .equals(metricRules(rendered(Kind.KAFKA).get(0)))
         && existingPools().filter(text -> text.startsWith(generations(pools))).isPresent();
+  }
+
+  private static Optional<String> metricRules(Resource kafka) {
+    return kafka.annotation(ResourceRenderer.METRIC_RULES);
   }
 
   /** Describes the pools. A change of labels restarts pods too, but raises no generation. */
@@ -159,13 +191,32 @@ final class ResourceDifference {
       return Optional.of(
           ChangeItem.of(Action.CREATE, subject(resource), ChangeReason.RESOURCE_MISSING.of()));
     }
-    boolean isAsApplied =
-        live.get().annotation(Ownership.APPLIED).equals(resource.annotation(Ownership.APPLIED));
-    List<Cause> fields = fields(content(live.get()), content(resource), isAsApplied);
+    boolean isAsApplied = isAsApplied(live.get(), resource);
+    Map<FieldPath, String> before = content(live.get());
+    Map<FieldPath, String> after = content(resource);
+    List<Cause> fields =
+        fields(before, after, isAsApplied).stream()
+            .<Cause>map(
+                path ->
+                    ValueChange.of(ValueChange.Kind.FIELD, path, before.get(path), after.get(path))
+                        .maskedIf(isSecret(path)))
+            .toList();
     return fields.isEmpty()
         ? otherReason(live.get(), isAsApplied)
             .map(reason -> ChangeItem.of(Action.PATCH, subject(resource), reason.of()))
         : Optional.of(new ChangeItem(Action.PATCH, subject(resource), fields));
+  }
+
+  private boolean isAsApplied(Resource live, Resource resource) {
+    return live.annotation(Ownership.APPLIED).equals(resource.annotation(Ownership.APPLIED))
+        && !losingFields.contains(resource.toString());
+  }
+
+  /** Returns the fields below {@code spec} that change in an existing resource. */
+  List<FieldPath> changedFields(Resource resource) {
+    return existing(resource)
+        .map(live -> fields(content(live), content(resource), isAsApplied(live, resource)))
+        .orElse(List.of());
   }
 
   private ChangeSubject subject(Resource resource) {
@@ -198,10 +249,10 @@ final class ResourceDifference {
   }
 
   /**
-   * Describes the fields that differ. If the specification is unchanged, further fields are those
-   * of other managers.
+   * Returns the fields that differ. If the specification is unchanged, further fields are those of
+   * other managers.
    */
-  private static List<Cause> fields(
+  private static List<FieldPath> fields(
       Map<FieldPath, String> live, Map<FieldPath, String> wanted, boolean isAsApplied) {
     Set<FieldPath> paths = new LinkedHashSet<>(wanted.keySet());
     if (!isAsApplied) {
@@ -210,10 +261,6 @@ final class ResourceDifference {
     return paths.stream()
         .filter(path -> !Objects.equals(live.get(path), wanted.get(path)))
         .sorted(Comparator.comparing(FieldPath::unquoted))
-        .<Cause>map(
-            path ->
-                ValueChange.of(ValueChange.Kind.FIELD, path, live.get(path), wanted.get(path))
-                    .maskedIf(isSecret(path)))
         .toList();
   }
 

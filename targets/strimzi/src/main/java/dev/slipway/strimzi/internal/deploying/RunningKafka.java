@@ -1,14 +1,18 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
+import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.preflight.KafkaUpgrade;
@@ -90,9 +94,7 @@ record RunningKafka(
   private Map<String, Map<String, String>> topicSettings() {
     Map<String, Map<String, String>> topics = new HashMap<>();
     for (Resource topic : difference.observed().of(Kind.TOPIC)) {
-      Map<String, String> own = topics.computeIfAbsent(topic.topicName(), name -> new HashMap<>());
-      JsonNode config = topic.json().at("/spec/config");
-      config.fieldNames().forEachRemaining(name -> own.put(name, config.path(name).asText()));
+      topics.computeIfAbsent(topic.topicName(), name -> new HashMap<>()).putAll(topic.config());
     }
     return topics;
   }
@@ -110,7 +112,7 @@ record RunningKafka(
   }
 
   private void connect(ClusterPlan plan, Consumer<StrimziAccess> work) {
-    try (StrimziAccess access = new StrimziAccess(target.client(), plan)) {
+    try (StrimziAccess access = new StrimziAccess(target, plan)) {
       work.accept(access);
     }
   }
@@ -158,14 +160,62 @@ record RunningKafka(
   }
 
   /**
-   * Refuses a first {@code KafkaTopic} for a topic with further settings. The operator would remove
-   * them, and with its retention perhaps its records.
+   * Returns the topics in Kafka that get their first {@code KafkaTopic}, and refuses one with
+   * further settings. The operator would remove them, and with its retention perhaps its records.
+   *
+   * @param isChanged whether the brokers have their planned listeners already
    */
-  void requireSpecifiedTopicSettings() {
-    ExistingEntities entities = new ExistingEntities(difference);
-    if (entities.mayAdoptTopics()) {
-      connect(difference.plan(), brokers -> entities.requireSettings(read(brokers)));
+  List<TopicSpec> readAdoptedTopics(boolean isChanged) {
+    return adopted(read(isChanged ? difference.plan() : runningPlan()));
+  }
+
+  private ClusterSpec read(ClusterPlan plan) {
+    try (StrimziAccess brokers = new StrimziAccess(target, plan)) {
+      return read(brokers);
     }
+  }
+
+  private List<TopicSpec> adopted(ClusterSpec inKafka) {
+    ExistingEntities entities = new ExistingEntities(difference);
+    entities.requireSettings(inKafka);
+    return entities.adopted(inKafka);
+  }
+
+  /**
+   * Returns the same topics before a default of the brokers gets stricter.
+   *
+   * @throws ApplyException if no broker is ready
+   */
+  List<TopicSpec> readTopicsToProtect(ResourceClient client) {
+    new RetentionChecks(client.names()).requireReadyBroker(hasReadyBroker(client));
+    return readAdoptedTopics(false);
+  }
+
+  /** Returns the same topics for a diff, or none with the reason why they can't be read. */
+  List<TopicSpec> readAdoptedTopics(ResourceClient client, Consumer<NotCompared> unread) {
+    if (!hasReadyBroker(client)) {
+      unread.accept(NotCompared.of(NotCompared.Kind.TOPICS, NotCompared.Obstacle.NO_READY_BROKER));
+      return List.of();
+    }
+    ClusterSpec inKafka;
+    try {
+      inKafka = read(runningPlan());
+    } catch (ProvisioningException e) {
+      if (e.code() == FailureCode.INTERRUPTED) {
+        throw e;
+      }
+      unread.accept(NotCompared.of(NotCompared.Kind.TOPICS, NotCompared.Obstacle.NO_RESPONSE));
+      return List.of();
+    }
+    return adopted(inKafka);
+  }
+
+  private boolean hasReadyBroker(ResourceClient client) {
+    Observed observed = difference.observed();
+    List<String> brokers =
+        observed.brokerIds().stream().map(id -> observed.names().pod(NodeRole.BROKER, id)).toList();
+    return client.pods().stream()
+        .anyMatch(pod -> PodHealth.isReady(pod) && brokers.contains(pod.getMetadata().getName()));
   }
 
   private static ClusterSpec read(StrimziAccess brokers) {

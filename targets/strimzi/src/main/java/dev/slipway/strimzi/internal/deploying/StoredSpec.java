@@ -14,8 +14,11 @@ import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The specification that was deployed last. It is in a Secret, since variables of pods may be
@@ -24,11 +27,28 @@ import java.util.Optional;
 public final class StoredSpec {
   private static final String KEY = "spec.json.gz";
 
+  private static final String REQUESTED = "requested-values.gz";
+
   private StoredSpec() {}
 
-  /** Returns the data of the Secret. */
-  static Map<String, String> data(String json) {
-    return Map.of(KEY, CompressedText.encode(json));
+  /**
+   * The readable content of the Secret.
+   *
+   * @param requested the words of an unfinished deployment; empty if its build stores none
+   */
+  record State(Optional<ClusterSpec> spec, Optional<Set<String>> requested) {}
+
+  /**
+   * Returns the data of the Secret.
+   *
+   * @param requested the words for the requested changes that the resources may still lack
+   */
+  static Map<String, String> data(String json, Set<String> requested) {
+    return Map.of(
+        KEY,
+        CompressedText.encode(json),
+        REQUESTED,
+        CompressedText.encode(String.join(" ", new TreeSet<>(requested))));
   }
 
   /**
@@ -37,17 +57,19 @@ public final class StoredSpec {
    * @throws ApplyException if the Secret is damaged, or is a copy with another name or namespace
    */
   public static Optional<ClusterSpec> read(ResourceClient client, SpecJson json) {
-    Resource secret = client.get(Kind.SECRET, client.names().state()).orElse(null);
-    if (secret == null) {
-      return Optional.empty();
-    }
+    return client
+        .get(Kind.SECRET, client.names().state())
+        .map(secret -> read(secret, client, json));
+  }
+
+  private static ClusterSpec read(Resource secret, ResourceClient client, SpecJson json) {
     StateLocation location =
         new StateLocation(secret.kind().word(), client.names().namespace(), secret.name());
     try {
       ClusterSpec spec = json.read(CompressedText.decode(secret.text("/data/" + KEY).orElse("")));
       Names original = Names.of(spec);
       location.requireOriginal(original.cluster(), original.namespace(), original.state());
-      return Optional.of(spec);
+      return spec;
     } catch (MalformedSpecException e) {
       throw StateVersion.failure(location, secret.annotation(StateVersion.ANNOTATION), e);
     } catch (IOException e) {
@@ -64,14 +86,36 @@ public final class StoredSpec {
 
   /** Refuses a copy of another cluster's Secret. A deployment replaces an unreadable Secret. */
   static void requireNoCopy(ResourceClient client, SpecJson json) {
+    var unused = readState(client, json);
+  }
+
+  /**
+   * Reads the Secret. An unreadable one has no content.
+   *
+   * @throws ApplyException if it is a copy with another name or namespace
+   */
+  static State readState(ResourceClient client, SpecJson json) {
+    Optional<Resource> secret = client.get(Kind.SECRET, client.names().state());
     try {
-      var unused = read(client, json);
+      return new State(
+          secret.map(found -> read(found, client, json)),
+          secret.flatMap(found -> found.text("/data/" + REQUESTED)).map(StoredSpec::words));
     } catch (MalformedSpecException ofAnotherVersion) {
       // The location of such a specification is unknown.
     } catch (ApplyException e) {
       if (e.code() != FailureCode.STATE_UNREADABLE) {
         throw e;
       }
+    }
+    return new State(Optional.empty(), Optional.empty());
+  }
+
+  private static Set<String> words(String encoded) {
+    try {
+      return Set.copyOf(List.of(CompressedText.decode(encoded).split(" ", -1)));
+    } catch (IOException damaged) {
+      // Without the words, every longer retention and every denial stays.
+      return Set.of();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.slipway.strimzi.internal.deploying;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerPlan;
+import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.ListenerSecurity.MutualTls;
 import dev.slipway.core.plan.MetricsTarget;
 import dev.slipway.core.plan.NodeRole;
@@ -30,21 +31,28 @@ public final class StrimziAccess implements Access, AutoCloseable {
   private final KubernetesClient client;
   private volatile ClusterPlan plan;
   private final Names names;
+  private final UserSecrets users;
   private volatile StrimziCredentials credentials;
   private final ForwardedPorts forwarded;
 
-  public StrimziAccess(KubernetesClient client, ClusterPlan plan) {
-    this.client = client;
+  public StrimziAccess(TargetContext target, ClusterPlan plan) {
+    this.client = target.client();
     this.plan = plan;
     this.forwarded = new ForwardedPorts(client, plan.name());
     this.names = Names.of(plan.spec());
-    this.credentials = new StrimziCredentials(client, plan);
+    this.users = new UserSecrets(target, names);
+    this.credentials = new StrimziCredentials(client, plan, users);
   }
 
   /** Replaces the plan by a later one. Forwarded ports stay open. */
   public void updatePlan(ClusterPlan later) {
     plan = later;
-    credentials = new StrimziCredentials(client, later);
+    credentials = new StrimziCredentials(client, later, users);
+  }
+
+  /** Returns the security settings of a user; see {@link StrimziCredentials#as}. */
+  public ListenerSecurity as(String user, ListenerPlan listener, boolean isForwarded) {
+    return credentials.as(user, listener, isForwarded);
   }
 
   /**

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * Reads the certificates and passwords that the operator has issued. Nothing is cached, since it
  * renews them.
  */
-public record StrimziCredentials(KubernetesClient client, ClusterPlan plan) {
+record StrimziCredentials(KubernetesClient client, ClusterPlan plan, UserSecrets users) {
   private Names names() {
     return Names.of(plan.spec());
   }
@@ -37,7 +37,7 @@ public record StrimziCredentials(KubernetesClient client, ClusterPlan plan) {
    * @param isForwarded whether the client connects to a forwarded port, which presents the
    *     certificate of Slipway's user
    */
-  public ListenerSecurity as(String user, ListenerPlan listener, boolean isForwarded) {
+  ListenerSecurity as(String user, ListenerPlan listener, boolean isForwarded) {
     ListenerSecurity security = listener.security();
     if (security instanceof ListenerSecurity.Plaintext) {
       return security;
@@ -71,6 +71,7 @@ public record StrimziCredentials(KubernetesClient client, ClusterPlan plan) {
   }
 
   private Credentials ofUser(String secret, String user) {
+    users.await(secret);
     Map<String, String> data = secret(secret);
     return new Credentials(
         Map.of(

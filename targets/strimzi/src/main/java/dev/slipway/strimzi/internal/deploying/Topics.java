@@ -1,6 +1,5 @@
 package dev.slipway.strimzi.internal.deploying;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -15,6 +14,8 @@ final class Topics {
   /** The annotation of a resource that Slipway is about to remove. */
   static final String RELEASED = "slipway.dev/released";
 
+  private static final String MANAGED = "strimzi.io/managed";
+
   private Topics() {}
 
   /**
@@ -22,12 +23,11 @@ final class Topics {
    * resource removes both annotations.
    */
   static Resource unmanaged(Resource topic) {
-    ObjectNode json = topic.json().deepCopy();
-    json.remove("status");
-    json.withObject("/metadata").retain("name", "namespace", "labels");
-    return new Resource(Kind.TOPIC, json)
-        .annotated("strimzi.io/managed", "false")
-        .annotated(RELEASED, "true");
+    return topic.withoutState().annotated(MANAGED, "false").annotated(RELEASED, "true");
+  }
+
+  static boolean isUnmanaged(Resource topic) {
+    return topic.annotation(MANAGED).filter("false"::equals).isPresent();
   }
 
   /**

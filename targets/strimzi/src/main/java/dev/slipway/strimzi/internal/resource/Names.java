@@ -116,6 +116,11 @@ public record Names(String cluster, String namespace) {
         + (authentication == Authentication.MUTUAL_TLS ? "-slipway-tls" : "-slipway-scram");
   }
 
+  public boolean isAdmin(String user) {
+    return user.equals(admin(Authentication.MUTUAL_TLS))
+        || user.equals(admin(Authentication.SCRAM_SHA_512));
+  }
+
   /** Returns the name of the Secret with the specification. */
   public String state() {
     return cluster + "-slipway-state";

@@ -3,12 +3,24 @@ package dev.slipway.strimzi.internal.resource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.slipway.kubernetes.manifest.Labels;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An object as it is rendered, or as the API server returns it. */
-public record Resource(Kind kind, ObjectNode json) {
+/**
+ * An object as it is rendered, or as the API server returns it.
+ *
+ * @param foreignFields the settings that other field managers own, or {@link #ACLS}
+ */
+public record Resource(Kind kind, ObjectNode json, Set<String> foreignFields) {
+  /** The field of a {@code KafkaUser} with its ACLs. */
+  public static final String ACLS = "acls";
+
   /** The label by which the operator finds the resources and objects of a cluster. */
   public static final String CLUSTER = "strimzi.io/cluster";
 
@@ -21,6 +33,50 @@ public record Resource(Kind kind, ObjectNode json) {
 
   /** Distinguishes a pause by Slipway from that of a user. */
   public static final String OWN_PAUSE = "slipway.dev/paused";
+
+  public Resource(Kind kind, ObjectNode json) {
+    this(kind, json, Set.of());
+  }
+
+  /** Returns an object of the API server without its managed fields, which are large. */
+  public static Resource ofLive(Kind kind, ObjectNode json, String ownManager) {
+    String pointer = kind == Kind.USER ? "/spec/authorization" : configPointer(kind);
+    Set<String> foreign = new HashSet<>();
+    for (JsonNode entry : json.at("/metadata/managedFields")) {
+      if (!entry.path("manager").asText().equals(ownManager)
+          || !entry.path("operation").asText().equals("Apply")) {
+        entry.at("/fieldsV1" + pointer.replace("/", "/f:")).properties().stream()
+            .map(Map.Entry::getKey)
+            .filter(field -> field.startsWith("f:"))
+            .forEach(field -> foreign.add(field.substring(2)));
+      }
+    }
+    json.withObject("/metadata").remove("managedFields");
+    return new Resource(kind, json, Set.copyOf(foreign));
+  }
+
+  private static String configPointer(Kind kind) {
+    return kind == Kind.KAFKA ? "/spec/kafka/config" : "/spec/config";
+  }
+
+  /** Returns the place of the settings in a {@code Kafka} resource or a {@code KafkaTopic}. */
+  public String configPointer() {
+    return configPointer(kind);
+  }
+
+  /** Returns these settings as Kafka gets them. */
+  public Map<String, String> config() {
+    Map<String, String> settings = new TreeMap<>();
+    for (Map.Entry<String, JsonNode> setting : json.at(configPointer()).properties()) {
+      JsonNode value = setting.getValue();
+      settings.put(
+          setting.getKey(),
+          value.isArray()
+              ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+              : value.asText());
+    }
+    return settings;
+  }
 
   public String name() {
     return json.at("/metadata/name").asText();
@@ -44,6 +100,14 @@ public record Resource(Kind kind, ObjectNode json) {
   public Resource annotated(String key, String value) {
     ObjectNode copy = json.deepCopy();
     copy.withObject("/metadata/annotations").put(key, value);
+    return new Resource(kind, copy);
+  }
+
+  /** Returns a copy that can be applied: without status, annotations and generated metadata. */
+  public Resource withoutState() {
+    ObjectNode copy = json.deepCopy();
+    copy.remove("status");
+    copy.withObject("/metadata").retain("name", "namespace", "labels");
     return new Resource(kind, copy);
   }
 

@@ -7,6 +7,7 @@ import dev.slipway.strimzi.internal.resource.Json;
 import dev.slipway.strimzi.internal.resource.Kind;
 import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -14,6 +15,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +82,33 @@ record ReplayedOperator(ResourceClient resources) {
     status(
         resource,
         object("observedGeneration", resource.generation()).put("conditions", List.of(conditions)));
+  }
+
+  /** Reports each generation of the resources of a kind as ready, until the result is closed. */
+  SharedIndexInformer<GenericKubernetesResource> reconcile(Kind kind) {
+    return resources
+        .objects(kind)
+        .inform(
+            new ResourceEventHandler<>() {
+              @Override
+              public void onAdd(GenericKubernetesResource object) {
+                Resource resource = resources.resource(kind, object);
+                if (!resource.isObserved()) {
+                  conditions(resource, ready());
+                }
+              }
+
+              @Override
+              public void onUpdate(
+                  GenericKubernetesResource before, GenericKubernetesResource now) {
+                onAdd(now);
+              }
+
+              @Override
+              public void onDelete(GenericKubernetesResource object, boolean isStateUnknown) {
+                // A deleted resource has no status.
+              }
+            });
   }
 
   /** Confirms the next pause of the cluster. */
