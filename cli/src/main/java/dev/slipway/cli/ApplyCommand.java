@@ -9,7 +9,9 @@ import dev.slipway.kubernetes.change.Summary;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Scanner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -35,8 +37,13 @@ final class ApplyCommand implements Subcommand {
         .addPositional(Flags.file())
         .addOption(
             Flags.text(APPROVAL, "DIGEST", "Make exactly the changes of a diff, or none.").build())
+        .addOption(RiskApproval.option())
         .addOption(
-            Flags.choice(ACCEPT, "RISK", "Don't ask, and accept these risks: ", risks)
+            Flags.choice(
+                    ACCEPT,
+                    "RISK",
+                    "Don't ask, and accept these risks of the file's changes: ",
+                    risks)
                 .type(String[].class)
                 .splitRegex(",")
                 .build())
@@ -51,10 +58,14 @@ final class ApplyCommand implements Subcommand {
 
   @Override
   public ExitCode run(Invocation call) {
-    if (call.text(APPROVAL).isPresent() && !call.texts(ACCEPT).isEmpty()) {
+    List<String> given =
+        Stream.of(APPROVAL, RiskApproval.FLAG, ACCEPT)
+            .filter(flag -> call.parsed().hasMatchedOption(flag))
+            .toList();
+    if (given.size() > 1) {
       throw new CommandException(
           "An approval accepts the risks of its diff, and no others.",
-          "leave out " + APPROVAL + " or " + ACCEPT);
+          "leave out " + String.join(" or ", given));
     }
     SpecFile file = SpecFile.read(call.arguments().get(0), call);
     try (Connection connection = Connection.open(call, file)) {
@@ -73,17 +84,7 @@ final class ApplyCommand implements Subcommand {
             APPROVAL + " is empty; nothing was changed.",
             "review the diff, and pass " + APPROVAL + " " + changes.summary().approval());
       }
-      try {
-        file.planning(spec -> target.deployApproved(spec, approval)).close();
-      } catch (ProvisioningException e) {
-        if (e.isRetryable() && call.text(APPROVAL).isPresent()) {
-          e.addSuppressed(
-              new CommandException(
-                  "If a change was made, the approval no longer matches.",
-                  "run slipway diff, and apply its approval"));
-        }
-        throw e;
-      }
+      file.planning(spec -> target.deployApproved(spec, approval)).close();
       call.streams().out().println("Cluster " + file.spec().name() + " is ready.");
       return call.has(Flags.DETAILED_EXIT_CODE) ? ExitCode.CHANGES : ExitCode.SUCCESS;
     }
@@ -108,11 +109,17 @@ final class ApplyCommand implements Subcommand {
       throw new CommandException(
           "The deployment would be refused; nothing was changed.", "correct what the diff lists");
     }
+    Optional<String> forRisks = call.text(RiskApproval.FLAG);
+    if (forRisks.isPresent()) {
+      return RiskApproval.isNeeded(changes.summary())
+          ? RiskApproval.given(forRisks.get(), changes.summary())
+          : changes.summary().approval();
+    }
     if (call.texts(ACCEPT).isEmpty()
         && !call.arguments().contains(SpecFile.STANDARD_INPUT)
         && call.streams().isTerminal().getAsBoolean()) {
       ask(call);
-    } else {
+    } else if (!changes.summary().approved()) {
       requireAccepted(changes.summary(), call.texts(ACCEPT));
     }
     return changes.summary().approval();
@@ -131,6 +138,17 @@ final class ApplyCommand implements Subcommand {
   }
 
   private static void requireAccepted(Summary summary, List<String> accepted) {
+    if (!summary.unrequestedRisks().isEmpty()) {
+      throw new CommandException(
+          "These risks don't follow from a change of the file, so "
+              + ACCEPT
+              + " doesn't cover them; nothing was changed."
+              + summary.unrequestedRisks().stream()
+                  .map(risk -> "\n  - " + risk)
+                  .collect(Collectors.joining()),
+          "to keep a manual change, make the same change in the file. To undo only these changes, review the diff, and pass %s %s. Naming a topic or user with --undo-manual-changes undoes all of its manual changes, also a longer retention or a DENY ACL"
+              .formatted(APPROVAL, summary.approval()));
+    }
     List<String> all =
         Stream.concat(
                 summary.risks().stream().map(risk -> word(risk.kind())),

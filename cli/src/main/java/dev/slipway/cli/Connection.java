@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.File;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The client of the Kubernetes cluster that the flags and the environment select. */
@@ -140,8 +142,15 @@ final class Connection implements AutoCloseable {
 
   /** Returns the target with the options of the flags. */
   KubernetesTarget target() {
+    // The diff and the deployment of one command both report what they leave as it is.
+    Set<String> skipped = ConcurrentHashMap.newKeySet();
     return TargetFlags.apply(call, plain)
-        .progress(event -> call.streams().err().println(Messages.spell(event.toString())));
+        .progress(
+            event -> {
+              if (!event.phase().equals("skipped") || skipped.add(event.message())) {
+                call.streams().err().println(Messages.spell(event.toString()));
+              }
+            });
   }
 
   /** Returns the name that the argument has. */

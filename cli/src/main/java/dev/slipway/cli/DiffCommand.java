@@ -15,7 +15,8 @@ final class DiffCommand implements Subcommand {
     command
         .addPositional(Flags.file())
         .addOption(Flags.output(Results.TEXT, "markdown", "html", Results.JSON))
-        .addOption(Flags.flag(Results.EXPLAIN, "List all steps, and shorten no list."));
+        .addOption(Flags.flag(Results.EXPLAIN, "List all steps, and shorten no list."))
+        .addOption(RiskApproval.option());
     Connection.addFlagsForFile(command);
     TargetFlags.addForChanges(command);
   }
@@ -35,6 +36,7 @@ final class DiffCommand implements Subcommand {
           case "html" -> call.streams().err().println(approval);
           default -> {}
         }
+        RiskApproval.require(call, changes.summary());
       }
       return code;
     }

@@ -15,9 +15,7 @@ final class Failures {
   static ExitCode print(Throwable failure, PrintWriter err) {
     if (failure instanceof ProvisioningException known) {
       err.println("error [" + known.code() + "]: " + Messages.spell(message(known)));
-      Stream.of(known.getSuppressed())
-          .filter(CommandException.class::isInstance)
-          .forEach(note -> err.println("note: " + message(note)));
+
       return ExitCode.ofFailure(known.isRetryable());
     }
     if (failure instanceof CommandException) {

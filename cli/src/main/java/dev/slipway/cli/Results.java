@@ -20,7 +20,14 @@ final class Results {
         .println(call.format().equals(JSON) ? json(value) : Messages.spell(value.toString()));
   }
 
-  static void print(Invocation call, Changes changes) {
+  static void print(Invocation call, Changes found) {
+    Changes changes =
+        call.format().equals(JSON)
+            ? found
+            : new Changes(
+                found.steps(),
+                found.summary(),
+                found.warnings().stream().map(Messages::withFlags).toList());
     call.streams()
         .out()
         .println(

@@ -7,9 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The flags for the options of {@link KubernetesTarget}. Each has the name of its method. */
+/**
+ * The flags for the options of {@link KubernetesTarget}. Each has the name of its method, but
+ * {@code --finalize} leaves out {@code keepHold()}.
+ */
 final class TargetFlags {
   private static final String HOLD = "--hold-before-finalizing";
+  private static final String FINALIZE = "--finalize";
+  private static final String UNDO = "--undo-manual-changes";
   private static final String THROTTLE = "--throttle-replication";
   private static final String KEEP = "--keep-old-listeners-for";
   private static final String DELETE = "--delete-emptied-volumes";
@@ -25,6 +30,16 @@ final class TargetFlags {
   static void addForChanges(CommandSpec command) {
     command
         .addOption(Flags.flag(HOLD, "Stop an upgrade or a migration while it can be undone."))
+        .addOption(
+            Flags.flag(
+                FINALIZE, "Finalize a held upgrade or migration. By default, the hold stays."))
+        .addOption(
+            Flags.text(
+                    UNDO,
+                    "NAME",
+                    "Undo the manual changes of topic/NAME, user/NAME or brokers, also if that deletes records or ends a lock-out. Repeat the flag for more names.")
+                .type(String[].class)
+                .build())
         .addOption(
             Flags.text(
                     THROTTLE,
@@ -48,7 +63,13 @@ final class TargetFlags {
   }
 
   static KubernetesTarget apply(Invocation call, KubernetesTarget plain) {
-    KubernetesTarget target = call.has(HOLD) ? plain.holdBeforeFinalizing() : plain;
+    if (call.has(HOLD) && call.has(FINALIZE)) {
+      throw new CommandException(
+          "A call can't both hold and finalize.", "leave out " + HOLD + " or " + FINALIZE);
+    }
+    KubernetesTarget target = call.has(FINALIZE) ? plain : plain.keepHold();
+    target = call.has(HOLD) ? target.holdBeforeFinalizing() : target;
+    target = target.undoManualChanges(call.texts(UNDO).toArray(String[]::new));
     target = call.has(DELETE) ? target.deleteEmptiedVolumes() : target;
     target = call.has(DISCARD) ? target.discardMetadataDifferences() : target;
     target = call.has(FORCE) ? target.forceConflicts() : target;

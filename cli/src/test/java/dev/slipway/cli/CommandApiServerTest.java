@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.io.IOException;
@@ -173,8 +174,13 @@ class CommandApiServerTest {
         .contains("not accepted: irreversible, not-compared;");
     assertThat(run("apply --timeout 1m --accept-risk irreversible " + file).assertCode(1).err())
         .contains("not accepted: not-compared;");
+    for (String command : List.of("diff", "apply")) {
+      assertThat(run(command + " --approval-for-risks= " + file).assertCode(1).err())
+          .contains("The diff has risks");
+    }
+    assertThat(run("apply --approval-for-risks 0a " + file).assertCode(1).err())
+        .contains("[NOT_APPROVED]");
     assertThat(state("risky")).isEqualTo(before);
-
     applyUntil(
         () -> !state("risky").equals(before),
         "",
@@ -202,12 +208,35 @@ class CommandApiServerTest {
   }
 
   @Test
-  void advisesNewApprovalAfterInterruption() throws Exception {
+  void continuesWithSameApprovalAfterInterruption() throws Exception {
     String file = prepare("approved", "");
     String approval = run("diff " + file).out().replaceFirst("(?s).*Approval: ", "").strip();
+    applyUntil(() -> hasPods("approved"), "", "--approval " + approval + " " + file);
+    API.client()
+        .apps()
+        .statefulSets()
+        .inNamespace("approved")
+        .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+        .delete();
 
-    assertThat(applyUntil(() -> hasPods("approved"), "", "--approval " + approval + " " + file))
-        .contains("the approval no longer matches");
+    applyUntil(() -> hasPods("approved"), "", "--approval " + approval + " " + file);
+
+    assertThat(run("diff " + file).out()).contains("Approval: " + approval);
+    assertThat(run("apply --approval 0a " + file).assertCode(1).err()).contains("[NOT_APPROVED]");
+  }
+
+  @Test
+  void refusesContradictoryFlagsAndMalformedNames() throws IOException {
+    String file = prepare("flags", "");
+
+    assertThat(run("apply --finalize --hold-before-finalizing " + file).assertCode(1).err())
+        .contains("can't both hold and finalize");
+    assertThat(run("apply --approval 0a --approval-for-risks 0a " + file).assertCode(1).err())
+        .contains("leave out --approval or --approval-for-risks");
+    assertThat(run("diff --undo-manual-changes orders " + file).assertCode(1).err())
+        .contains("--undo-manual-changes: 'orders' (expected: topic/NAME, user/NAME or brokers)");
+    assertThat(run("diff --undo-manual-changes topic/orders " + file).assertCode(2).out())
+        .contains("kafka.topics[orders]", "--undo-manual-changes names it");
   }
 
   @Test

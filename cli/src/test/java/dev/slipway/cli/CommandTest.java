@@ -143,7 +143,9 @@ class CommandTest {
 
   @Test
   void hasFlagForEachOptionOfTarget() {
-    Set<String> onlyInJava = Set.of("patched", "progress", "mappedNodePorts", "withTimeout");
+    // The command keeps a hold unless it has --finalize.
+    Set<String> onlyInJava =
+        Set.of("patched", "progress", "mappedNodePorts", "withTimeout", "keepHold");
     String help = run("", "apply", "--help").out();
 
     assertThat(KubernetesTarget.class.getMethods())
@@ -170,17 +172,22 @@ class CommandTest {
     try (KubernetesClient client =
         new KubernetesClientBuilder().withConfig(Config.empty()).build()) {
       KubernetesTarget plain = KubernetesTarget.of(client);
-      Map.of(
-              "--hold-before-finalizing", plain.holdBeforeFinalizing(),
-              "--delete-emptied-volumes", plain.deleteEmptiedVolumes(),
-              "--discard-metadata-differences", plain.discardMetadataDifferences(),
-              "--force-conflicts", plain.forceConflicts(),
-              "--force-conflicts=false", plain,
-              "--throttle-replication=50Mi", plain.throttleReplication(DataSize.mebibytes(50)),
-              "--keep-old-listeners-for=1h30m", plain.keepOldListenersFor(Duration.ofMinutes(90)),
-              "--ready-within=90s", plain.readyWithin(Duration.ofSeconds(90)),
-              "--cluster-domain=example.net", plain.clusterDomain("example.net"),
-              "--node-ports=20000-22767", plain.nodePorts(20_000, 22_767))
+      Map.ofEntries(
+              Map.entry("--hold-before-finalizing", plain.holdBeforeFinalizing()),
+              Map.entry("--finalize", plain),
+              Map.entry("--undo-manual-changes=topic/a", plain.undoManualChanges("topic/a")),
+              Map.entry("--delete-emptied-volumes", plain.deleteEmptiedVolumes()),
+              Map.entry("--discard-metadata-differences", plain.discardMetadataDifferences()),
+              Map.entry("--force-conflicts", plain.forceConflicts()),
+              Map.entry("--force-conflicts=false", plain),
+              Map.entry(
+                  "--throttle-replication=50Mi", plain.throttleReplication(DataSize.mebibytes(50))),
+              Map.entry(
+                  "--keep-old-listeners-for=1h30m",
+                  plain.keepOldListenersFor(Duration.ofMinutes(90))),
+              Map.entry("--ready-within=90s", plain.readyWithin(Duration.ofSeconds(90))),
+              Map.entry("--cluster-domain=example.net", plain.clusterDomain("example.net")),
+              Map.entry("--node-ports=20000-22767", plain.nodePorts(20_000, 22_767)))
           .forEach(
               (flag, expected) -> {
                 Invocation call =
@@ -189,7 +196,9 @@ class CommandTest {
                         Streams.standard(),
                         new Cancellation(),
                         SpecJson.create());
-                assertThat(TargetFlags.apply(call, plain)).as(flag).isEqualTo(expected);
+                assertThat(TargetFlags.apply(call, plain))
+                    .as(flag)
+                    .isEqualTo(flag.equals("--finalize") ? expected : expected.keepHold());
               });
     }
   }

@@ -81,7 +81,16 @@ class PipelineClusterTest {
             .path("jobs");
     String review = "gh() { cat \"$5\"; }\n" + jobs.at("/review/steps/1/run").asText();
     String deploy = jobs.at("/deploy/steps/1/run").asText();
+    Files.writeString(folder.resolve("orders.approval"), "");
     assertThat(runner.run(review).assertCode(0).out()).startsWith("### Nothing to change");
+
+    // Two pull requests add topics, and neither changes the approval.
+    String topic = "      - {name: payments, partitions: 3}\n";
+    edit(topic, topic + "      - {name: refunds}\n");
+    assertThat(runner.run(review).assertCode(0).out()).startsWith("### Changes without risks");
+    runner.run(deploy).assertCode(0);
+    edit(topic, topic + "      - {name: invoices}\n");
+    assertThat(runner.run(deploy).assertCode(0).out()).contains("invoices", "is ready");
 
     edit("partitions: 3", "partitions: 6");
     Files.writeString(folder.resolve("orders.approval"), "0a\n");

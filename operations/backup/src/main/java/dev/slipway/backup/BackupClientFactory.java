@@ -46,9 +46,10 @@ final class BackupClientFactory {
     return new BackupClientFactory(settings, Optional.of(other));
   }
 
-  /** Returns the admission of the requests; empty if the target has none. */
-  Optional<RestoreAdmission> admission() {
-    return admission;
+  /** Returns a factory whose admission, if it has one, accepts these changes. */
+  BackupClientFactory accepting(RestoredChanges changes) {
+    return new BackupClientFactory(
+        settings, admission.map(own -> own.accepting(changes::contains, changes.requests())));
   }
 
   /** Throws if the restore has lost the cluster's lock. Call it before each record is sent. */

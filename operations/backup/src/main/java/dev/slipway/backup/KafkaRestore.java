@@ -20,8 +20,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -65,17 +67,17 @@ final class KafkaRestore implements ExtendedRestore {
   public BackupReport from(BackupStore store) {
     try {
       BackupReader backup = BackupReader.in(store);
-      try (KafkaRequests kafka = clients.admin();
+      // The replaced settings of topics are known only when the topics are prepared.
+      AtomicReference<TopicRestorer> prepared = new AtomicReference<>();
+      RestoredChanges changes =
+          new RestoredChanges(
+              backup.snapshot(),
+              new RestoredPermissions(backup.snapshot(), security).acls(),
+              topic -> Objects.requireNonNull(prepared.get()).formerSettings(topic));
+      try (KafkaRequests kafka = clients.accepting(changes).admin();
           var consumer = clients.consumer()) {
         TopicRestorer topics = new TopicRestorer(kafka, consumer, clients, backup.snapshot());
-        RestoredChanges changes =
-            new RestoredChanges(
-                backup.snapshot(),
-                new RestoredPermissions(backup.snapshot(), security).acls(),
-                topics::formerSettings);
-        clients
-            .admission()
-            .ifPresent(admission -> admission.accept(changes::contains, changes.requests()));
+        prepared.set(topics);
         OffsetTranslator translation = new OffsetTranslator(backup.snapshot().offsets());
         RecordStatistics records = write(backup, topics.prepare(), translation);
         topics.requireAlone(translation.counts());

@@ -3,8 +3,7 @@ package dev.slipway.kubernetes;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.observe.StoredState;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -21,7 +20,7 @@ final class ClusterAttacher {
   }
 
   KubernetesDeployment attach() {
-    return new KubernetesDeployment(target, openAccess(StoredState.read(target).plan()));
+    return new KubernetesDeployment(target, openAccess(new StateReader(target).plan()));
   }
 
   /**
@@ -33,8 +32,8 @@ final class ClusterAttacher {
         .state(target.client())
         .filter(
             state ->
-                !DeploymentAnnotations.isUnfinished(state)
-                    && StoredState.of(target, state).spec().equals(deployed.spec())
+                !state.isUnfinished()
+                    && new StateReader(target).spec(state).equals(deployed.spec())
                     && new ManagedStatusReader(target)
                         .read().nodes().stream().allMatch(ManagedClusterStatus.Node::ready))
         .map(state -> new KubernetesDeployment(target, openAccess(deployed)));

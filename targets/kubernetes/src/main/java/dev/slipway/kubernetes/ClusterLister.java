@@ -2,18 +2,16 @@ package dev.slipway.kubernetes;
 
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.state.StateLocation;
+import dev.slipway.kubernetes.internal.state.StateCodec;
+import dev.slipway.kubernetes.internal.state.origin.StateLocation;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds clusters by their state ConfigMaps. */
 final class ClusterLister {
@@ -51,7 +49,8 @@ final class ClusterLister {
     try {
       return Optional.of(
           with(
-              DeployedSpec.of(name(state), Stream.of(state), target.providers())
+              StateCodec.read(state)
+                  .maskedSpec(target.providers().json())
                   .map(spec -> spec.kafka().version()),
               state));
     } catch (ApplyException e) {
@@ -70,6 +69,6 @@ final class ClusterLister {
         name(state),
         state.getMetadata().getNamespace(),
         version,
-        DeploymentAnnotations.isUnfinished(state));
+        StateCodec.read(state).isUnfinished());
   }
 }

@@ -6,10 +6,11 @@ import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.ClusterStatus.NodeStatus;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.ClusterDiagnoser;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.HolderSteps;
 import dev.slipway.kubernetes.internal.node.ServerPod;
-import dev.slipway.kubernetes.internal.observe.StoredState;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -25,7 +26,7 @@ import java.util.Optional;
 record ClusterStatusReader(TargetContext target) {
 
   ClusterStatus read(Optional<VerificationReport> verification) {
-    ClusterPlan plan = StoredState.read(target).plan();
+    ClusterPlan plan = new StateReader(target).plan();
     Map<String, Pod> pods = new ManagedStatusReader(target).pods(plan);
     Map<String, String> problems = new HashMap<>();
     if (!PodNames.nodes(plan).stream()
@@ -37,7 +38,7 @@ record ClusterStatusReader(TargetContext target) {
             .forEach(failure -> problems.put(failure.node(), failure.reason()));
       }
     }
-    ClusterLease.HolderSteps steps = target.lease(plan, "").stepsOfHolder();
+    HolderSteps steps = Call.stepsOfLivingHolder(target);
     return new ClusterStatus(
         plan,
         ServerPod.of(target, plan).stream()

@@ -5,10 +5,10 @@ import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.engine.RetryLoop;
 import dev.slipway.kubernetes.internal.node.ServerPod;
-import dev.slipway.kubernetes.internal.observe.StoredState;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.state.ClusterState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,12 +51,13 @@ final class CurrentPlan {
     }
   }
 
-  private void accept(ConfigMap state) {
-    List<Map<String, String>> read = List.of(state.getData(), state.getBinaryData());
+  private void accept(ClusterState state) {
+    List<Map<String, String>> read =
+        List.of(state.object().getData(), state.object().getBinaryData());
     if (read.equals(documents)) {
       return;
     }
-    ClusterPlan stored = StoredState.of(target, state).plan();
+    ClusterPlan stored = new StateReader(target).plan(state);
     // The plan of a deployment has warnings, which aren't stored.
     if (!stored.spec().equals(access.plan().spec())
         || !stored.brokers().equals(access.plan().brokers())
@@ -68,7 +69,7 @@ final class CurrentPlan {
         .equals(nodes.stream().map(ServerPod::name).collect(Collectors.toSet()))) {
       nodes = ServerPod.of(target, stored);
     }
-    nodes.forEach(node -> node.updatePlan(stored));
+
     documents = read;
   }
 

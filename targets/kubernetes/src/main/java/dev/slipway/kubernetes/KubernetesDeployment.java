@@ -27,18 +27,17 @@ import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
 import dev.slipway.kubernetes.internal.await.ClusterDiagnoser;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.LeasedRestore;
 import dev.slipway.kubernetes.internal.credential.CredentialVerification;
 import dev.slipway.kubernetes.internal.engine.AddressFollower;
 import dev.slipway.kubernetes.internal.engine.Deletion;
 import dev.slipway.kubernetes.internal.engine.PartitionRecovery;
-import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.replica.Rebalancing;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
-import dev.slipway.kubernetes.internal.session.LeasedRestore;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -54,7 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -198,22 +197,22 @@ public final class KubernetesDeployment implements Deployment {
    */
   @Override
   public Map<String, BigInteger> renewCertificates() {
-    return change(ClusterCall.Kind.RENEWAL, "RenewCertificates", (call, own) -> renew(call));
+    return change(ClusterCall.Kind.RENEWAL, "RenewCertificates", this::renew);
   }
 
-  private Map<String, BigInteger> renew(TargetContext call) {
-    String purpose = "a renewal of certificates";
-    ProgressTracker tracker = call.begin();
-    try (ClusterLease lease = call.lease(access.plan(), purpose)) {
-      lease.keep(List.of(purpose));
-      lease.takeInTurn(tracker);
-      ClusterPlan deployed = StoredState.read(call).plan();
-      try (KubernetesAccess latest = new KubernetesAccess(call, deployed)) {
-        return SecurityUpdater.of(call, deployed, tracker)
-            .map(security -> security.renew(latest))
-            .orElseGet(Deployment.super::renewCertificates);
-      }
-    }
+  private Map<String, BigInteger> renew(TargetContext unlocked) {
+    ProgressTracker tracker = unlocked.begin();
+    return Call.withPlan(
+        unlocked,
+        unlocked.request("a renewal of certificates"),
+        tracker,
+        (call, deployed) -> {
+          try (KubernetesAccess latest = new KubernetesAccess(call, deployed)) {
+            return SecurityUpdater.of(call, deployed, tracker)
+                .map(security -> security.renew(latest))
+                .orElseGet(Deployment.super::renewCertificates);
+          }
+        });
   }
 
   /**
@@ -485,8 +484,8 @@ public final class KubernetesDeployment implements Deployment {
     change(
         ClusterCall.Kind.REBALANCE,
         "Rebalance",
-        (call, own) -> {
-          Rebalancing.run(call, own);
+        call -> {
+          Rebalancing.run(call);
           return true;
         });
   }
@@ -708,17 +707,16 @@ public final class KubernetesDeployment implements Deployment {
         });
   }
 
-  /** Makes a change through ports of its own, since it may continue after {@link #close()}. */
-  private <T> T change(
-      ClusterCall.Kind kind, String action, BiFunction<TargetContext, KubernetesAccess, T> work) {
+  /** Makes a change. It opens ports of its own, since it may continue after {@link #close()}. */
+  private <T> T change(ClusterCall.Kind kind, String action, Function<TargetContext, T> work) {
     return ClusterCall.run(
         target.newCall(),
-        call -> {
-          try (KubernetesAccess own = new KubernetesAccess(call.target(), current.refresh())) {
-            return call.reportedAs(action)
+        call ->
+            call.reportedAs(action)
                 .change(
-                    kind, own.plan().brokers(), () -> work.apply(call.target(), own), Optional::of);
-          }
-        });
+                    kind,
+                    current.refresh().brokers(),
+                    () -> work.apply(call.target()),
+                    Optional::of));
   }
 }

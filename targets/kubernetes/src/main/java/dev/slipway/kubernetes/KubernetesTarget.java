@@ -25,7 +25,6 @@ import dev.slipway.kubernetes.internal.engine.ClusterUpdate;
 import dev.slipway.kubernetes.internal.engine.Maintenance;
 import dev.slipway.kubernetes.internal.engine.UpdateKey;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
-import dev.slipway.kubernetes.internal.observe.StoredState;
 import dev.slipway.kubernetes.internal.planning.MigrationPlanner;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
@@ -106,9 +105,9 @@ public final class KubernetesTarget
    * call with the same arguments and options: it waits for that change, and gets its result or its
    * failure, which is kept for two minutes. Deploying another specification or deleting the cluster
    * cancels a continuing deployment. An {@link #update} gets the result if it has the same key, or
-   * else if its function edits the same topics and users. If it edits none, the first call with the
-   * same lambda expression gets the result. If the JVM ends, the next call of any process continues
-   * the change. {@link #readyWithin} still decides when a change has failed.
+   * else if its function edits the same topics and users. If it edits none, it needs a key or the
+   * same function object. If the JVM ends, the next call of any process continues the change.
+   * {@link #readyWithin} still decides when a change has failed.
    *
    * @throws IllegalArgumentException if the timeout is not positive
    */
@@ -216,6 +215,30 @@ public final class KubernetesTarget
   @CheckReturnValue
   public KubernetesTarget holdBeforeFinalizing() {
     return new KubernetesTarget(options.with(options.transition().holdingBeforeFinalizing()));
+  }
+
+  /**
+   * Keeps a stored hold: while an upgrade or a migration is {@linkplain #holdBeforeFinalizing()
+   * held}, {@link #diff} and the deployments of this target hold too. Other upgrades are finalized
+   * as usual. If unspecified, a deployment finalizes a held upgrade.
+   */
+  @CheckReturnValue
+  public KubernetesTarget keepHold() {
+    return new KubernetesTarget(options.with(options.transition().keepingHold()));
+  }
+
+  /**
+   * Undoes the manual changes of some topics and users, also if that deletes records or removes a
+   * DENY ACL. The risks that a caller accepts then cover these changes. If unspecified, such a
+   * change stays until the specification changes that setting.
+   *
+   * @param names each is {@code topic/NAME}, {@code user/NAME}, or {@code brokers} for the defaults
+   *     of the brokers. They are added to those of earlier calls of this method.
+   * @throws IllegalArgumentException if a name has another form
+   */
+  @CheckReturnValue
+  public KubernetesTarget undoManualChanges(String... names) {
+    return new KubernetesTarget(options.with(options.transition().undoing(List.of(names))));
   }
 
   /**
@@ -331,7 +354,8 @@ public final class KubernetesTarget
    *
    * <p>Changes by hand are undone, unless that would delete records or remove a DENY ACL. Such a
    * value stays with the warning PLAN-160, until the specification changes that setting or {@link
-   * #deployApproved} undoes it. No pod is ended while its claim is being deleted.
+   * #undoManualChanges} names it. A missing ALLOW ACL is restored. No pod is ended while its claim
+   * is being deleted.
    *
    * <p>Before anything is changed, Kafka validates changed topics unless the settings or the image
    * of the brokers change too. The permissions of the account are checked, new and changed objects
@@ -413,8 +437,12 @@ public final class KubernetesTarget
 
   /**
    * Deploys like {@link #deploy}, but only if its changes are exactly those that {@link #diff} has
-   * returned. It also undoes the listed changes by hand that {@code deploy} leaves. After an
-   * interruption, the remaining changes need an approval of their own.
+   * returned.
+   *
+   * <p>The approval is stored while the change is unfinished, so the same call continues after an
+   * interruption. It holds only for what remains of this specification. It ends with the change, or
+   * when another caller changes the specification, and doesn't cover a risk that has appeared
+   * since.
    *
    * <p>The approval is checked while the Lease is held. The call also fails, and changes nothing,
    * if it can't read Kafka although the diff could.
@@ -455,9 +483,11 @@ public final class KubernetesTarget
    * may be down. The exception is a change of users after which the listeners begin or cease to
    * accept the tokens of ServiceAccounts: it restarts the brokers.
    *
-   * <p>An accepted risk covers only what the function changes. So a held upgrade, and a retention
-   * that was raised by hand, stay. A DENY ACL that was added by hand is removed only if the
-   * function changes its user and the caller accepts {@code WEAKENS_SECURITY}.
+   * <p>An accepted risk covers only what the specification changes against the last finished
+   * change, and what {@link #undoManualChanges} names. So a held upgrade, and a retention that was
+   * raised by hand, stay. A lock-out by hand ends only if the function changes its user and the
+   * caller accepts {@code WEAKENS_SECURITY}. Otherwise its DENY ACLs stay, and an update that would
+   * restore its ALLOW ACLs is refused.
    *
    * <p>A change of other options also completes an unfinished deployment. It has all topics and
    * users after an unfinished {@link #deploy}, and if the only node of the quorum has no volume.
@@ -575,7 +605,7 @@ public final class KubernetesTarget
                     .change(
                         ClusterCall.Kind.MAINTENANCE,
                         List.of(),
-                        () -> Maintenance.run(target, () -> StoredState.read(target).plan()),
+                        () -> Maintenance.run(target),
                         Optional::of))
         .toChanges();
   }
@@ -612,8 +642,7 @@ public final class KubernetesTarget
    * account may patch them. The topics, settings and users of the running Kafka are compared
    * through the brokers that are ready. {@link Summary#notCompared()} has what couldn't be read.
    *
-   * <p>A change by hand that only {@link #deployApproved} undoes is listed with its risk, and with
-   * a warning.
+   * <p>A change by hand that stays is in {@link Summary#kept()}, and has a warning.
    *
    * <p>The steps include topics outside the specification that get further replicas. The plan's
    * warnings are shown even if nothing changes. They affect neither {@link Changes#isEmpty()} nor

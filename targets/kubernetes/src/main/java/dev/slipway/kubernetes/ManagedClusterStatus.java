@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param remainingSteps the titles of the steps after it
  * @param lastFailure the last failure of an unfinished change. It stays during the next attempt. A
  *     request that was refused before any change isn't recorded.
+ * @param held whether an upgrade or a migration is held before its finalization
  */
 public record ManagedClusterStatus(
     String name,
@@ -28,7 +29,21 @@ public record ManagedClusterStatus(
     List<Node> nodes,
     @JdkValue Optional<String> step,
     List<String> remainingSteps,
-    @JdkValue Optional<Failure> lastFailure) {
+    @JdkValue Optional<Failure> lastFailure,
+    boolean held) {
+
+  /** Creates the status of a cluster without a hold. */
+  public ManagedClusterStatus(
+      String name,
+      String namespace,
+      Phase phase,
+      List<Node> nodes,
+      Optional<String> step,
+      List<String> remainingSteps,
+      Optional<Failure> lastFailure) {
+    this(name, namespace, phase, nodes, step, remainingSteps, lastFailure, false);
+  }
+
   /** Copies the lists. */
   public ManagedClusterStatus {
     nodes = List.copyOf(nodes);
@@ -36,14 +51,17 @@ public record ManagedClusterStatus(
   }
 
   /**
-   * Returns the phase and the step, then a line for each node that isn't ready, and the last
-   * failure.
+   * Returns the phase, the hold and the step, then a line for each node that isn't ready, and the
+   * last failure.
    */
   @Override
   public String toString() {
     return "%s/%s: %s, %d of %d nodes are ready"
             .formatted(
                 namespace, name, phase, nodes.stream().filter(Node::ready).count(), nodes.size())
+        + (held
+            ? "\n  held: an upgrade or a migration is not finalized, and can still be rolled back"
+            : "")
         + step.map(title -> "\n  step: " + title).orElse("")
         + nodes.stream()
             .filter(node -> !node.ready())

@@ -9,23 +9,21 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.ManagedClusterStatus.Failure;
 import dev.slipway.kubernetes.ManagedClusterStatus.Node;
 import dev.slipway.kubernetes.ManagedClusterStatus.Phase;
-import dev.slipway.kubernetes.internal.observe.DeployedPlan;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.HolderSteps;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.ClusterLease.HolderSteps;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
-import dev.slipway.kubernetes.internal.session.LastFailure;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.LastFailure;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
-import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.render.SecretSource;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -47,21 +45,20 @@ record ManagedStatusReader(TargetContext target) {
 
   ManagedClusterStatus read() {
     ClusterRef cluster = target.cluster();
-    Optional<ConfigMap> state = cluster.state(target.client());
-    boolean hasPending =
-        state.filter(read -> !AnnotationKey.PENDING.of(read).isEmpty()).isPresent();
+    Optional<ClusterState> state = cluster.state(target.client());
+    boolean hasPending = state.filter(read -> !read.read(StateField.PENDING).isEmpty()).isPresent();
     // An update that has stored nothing yet may be refused, or may have nothing to do.
     Optional<HolderSteps> lease =
-        target
-            .lease(cluster, "")
-            .read()
-            .filter(holder -> hasPending || !holder.remaining().equals(ClusterLease.UPDATE_STEPS));
+        Call.stepsOfHolder(target)
+            .filter(holder -> hasPending || !holder.remaining().equals(Call.UPDATE_STEPS));
     boolean isChanging = lease.filter(HolderSteps::isAlive).isPresent();
     if (!isChanging && isUnfinished(state)) {
       // A change may have ended between the two requests, and another one may have begun.
-      Optional<ConfigMap> before = state;
+      Optional<ClusterState> before = state;
       state = cluster.state(target.client());
-      isChanging = isUnfinished(state) && !state.equals(before);
+      isChanging =
+          isUnfinished(state)
+              && !state.map(ClusterState::version).equals(before.map(ClusterState::version));
     }
     if (state.isEmpty() && !isChanging) {
       throw cluster.notFound();
@@ -71,12 +68,9 @@ record ManagedStatusReader(TargetContext target) {
     Optional<LastFailure> recorded =
         state.flatMap(
             read ->
-                LastFailure.of(read)
-                    .filter(
-                        last ->
-                            phase != Phase.FAILED
-                                || last.deployment().equals(AnnotationKey.UNFINISHED.of(read))));
-    String hold = HeldUpgrade.line(state);
+                read.read(StateField.FAILURE)
+                    .filter(last -> phase != Phase.FAILED || read.isCurrent(last)));
+    String hold = HeldUpgrade.line(target, state);
     List<String> steps =
         phase == Phase.READY || phase == Phase.DEGRADED
             ? List.of()
@@ -99,11 +93,12 @@ record ManagedStatusReader(TargetContext target) {
                         last.knownCode(),
                         last.message() + hold,
                         last.isRetryable(),
-                        Instant.ofEpochMilli(last.epochMillis()))));
+                        Instant.ofEpochMilli(last.epochMillis()))),
+        StateValues.of(state).read(StateField.HELD));
   }
 
-  private static boolean isUnfinished(Optional<ConfigMap> state) {
-    return state.filter(DeploymentAnnotations::isUnfinished).isPresent();
+  private static boolean isUnfinished(Optional<ClusterState> state) {
+    return state.filter(ClusterState::isUnfinished).isPresent();
   }
 
   private static Phase phase(boolean isChanging, boolean isUnfinished, List<Node> nodes) {
@@ -116,32 +111,32 @@ record ManagedStatusReader(TargetContext target) {
     return nodes.stream().allMatch(Node::ready) ? Phase.READY : Phase.DEGRADED;
   }
 
-  private Failure unrecorded(ConfigMap state) {
+  private Failure unrecorded(ClusterState state) {
     return new Failure(
         FailureCode.INTERRUPTED,
         target.cluster().prefix()
             + "the last change is unfinished."
             + " The process that made the change was interrupted or killed, or lost its connection."
             + "\n  fix: repeat the interrupted call, such as the deployment"
-            + HeldUpgrade.line(Optional.of(state)),
+            + HeldUpgrade.line(target, Optional.of(state)),
         true,
-        state.getMetadata().getManagedFields().stream()
+        state.object().getMetadata().getManagedFields().stream()
             .flatMap(fields -> Stream.ofNullable(fields.getTime()))
             .map(Instant::parse)
             .max(Instant::compareTo)
-            .orElseGet(() -> Instant.parse(state.getMetadata().getCreationTimestamp())));
+            .orElseGet(() -> Instant.parse(state.object().getMetadata().getCreationTimestamp())));
   }
 
-  private List<Node> nodes(ConfigMap state) {
+  private List<Node> nodes(ClusterState state) {
     ClusterSpec spec =
-        OwnerObject.spec(state, target.providers().json(), SecretSource.none())
+        state
+            .spec(target.providers().json(), SecretSource.none())
             .orElseThrow(target.cluster()::notFound);
     // The names of the nodes depend on no fact.
     ClusterPlan plan =
-        DeployedPlan.of(
-            state,
+        state.plan(
             spec,
-            target.providers(),
+            target.providers().json(),
             SecretSource.none(),
             any -> KubernetesFacts.builder().build());
     Map<String, Pod> pods = pods(plan);
@@ -157,7 +152,9 @@ record ManagedStatusReader(TargetContext target) {
                         PodHealth.of(pod).map(PodHealth::reason).stream(),
                         terminating.stream()
                             .filter(claim -> claim.podName().equals(node.name()))
-                            .map(claim -> claim.reason() + HeldUpgrade.line(Optional.of(state))))
+                            .map(
+                                claim ->
+                                    claim.reason() + HeldUpgrade.line(target, Optional.of(state))))
                     .collect(Collectors.joining("; "));
         nodes.add(new Node(node.name(), workload.role(), reason.isEmpty(), reason));
       }

@@ -32,6 +32,7 @@ import dev.slipway.strimzi.internal.resource.Names;
 import dev.slipway.strimzi.internal.resource.Resource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -90,6 +91,19 @@ public final class StrimziTarget
   @CheckReturnValue
   public StrimziTarget forceConflicts() {
     return new StrimziTarget(options.withForcedConflicts());
+  }
+
+  /**
+   * Undoes the retentions that were raised, and the deny rules that were added, in the resources of
+   * some topics and users. If unspecified, such a change stays until the specification changes that
+   * setting.
+   *
+   * @param names as for {@link dev.slipway.kubernetes.KubernetesTarget#undoManualChanges}
+   * @throws IllegalArgumentException if a name has another form
+   */
+  @CheckReturnValue
+  public StrimziTarget undoManualChanges(String... names) {
+    return new StrimziTarget(options.with(options.transition().undoing(List.of(names))));
   }
 
   /**

@@ -9,8 +9,10 @@ import java.util.function.Predicate;
 /** The decision whether a restore may send a request or a record. */
 public interface RestoreAdmission extends KafkaAdmission {
 
-  /** Accepts the changes and the kinds of requests that follow from the backup. */
-  void accept(Predicate<Delta> changes, Set<KafkaWrite.Kind> requests);
+  /**
+   * Returns a copy that accepts the changes and the kinds of requests that follow from the backup.
+   */
+  RestoreAdmission accepting(Predicate<Delta> changes, Set<KafkaWrite.Kind> requests);
 
   /** Throws unless the restore still holds the cluster's lock. */
   void requireLease();

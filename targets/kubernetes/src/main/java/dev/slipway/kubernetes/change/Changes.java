@@ -98,7 +98,9 @@ public record Changes(List<Step> steps, Summary summary, List<Problem> warnings)
 
   private String summaryAndSteps() {
     return isEmpty() && summary.notCompared().isEmpty()
-        ? "nothing to change"
+        ? Stream.concat(
+                Stream.of("nothing to change"), summary.keptLines().map(line -> "kept: " + line))
+            .collect(Collectors.joining("\n"))
         : Stream.concat(
                 Stream.of("summary\n  " + String.join("\n  ", summary.lines()))
                     .filter(text -> !summary.lines().isEmpty()),

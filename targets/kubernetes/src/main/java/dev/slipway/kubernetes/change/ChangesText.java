@@ -66,8 +66,10 @@ final class ChangesText {
 
   String render() {
     String warnings = section("Warnings", WarningTexts.of(changes.warnings()).stream());
+    String kept =
+        section("Manual changes that are kept", summary.keptLines().map(line -> "= " + line));
     if (changes.isEmpty() && summary.notCompared().isEmpty()) {
-      return ("nothing to change\n\n" + warnings).strip();
+      return ("nothing to change\n\n" + kept + warnings).strip();
     }
     String sections =
         section(
@@ -95,6 +97,7 @@ final class ChangesText {
                                 && !STAGES.contains(kind)
                                 && !IN_KAFKA.contains(kind))));
     return sections
+        + kept
         + warnings
         + totals()
         + (renderer.hasOmitted() ? " explain() has the full list." : "");
@@ -203,6 +206,9 @@ final class ChangesText {
     }
     if (!summary.risks().isEmpty()) {
       parts.add(Quantities.count(summary.risks().size(), "risk"));
+    }
+    if (!summary.kept().isEmpty()) {
+      parts.add(summary.kept().size() + " kept");
     }
     return "Total: " + String.join(", ", parts) + ".";
   }

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.Nested;
@@ -83,6 +85,9 @@ class ArchitectureTest {
         Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "Producer.send("),
         Map.entry(WriteRules.KAFKA_CLIENTS_ARE_ADMITTED, "TopicWriter.delete("),
         Map.entry(WriteRules.ZOOKEEPER_HAS_ONE_WRITER, "ZooKeeperClient.delete("),
+        Map.entry(CallRules.ONE_CLASS_TAKES_THE_LEASE, ".leases()"),
+        Map.entry(CallRules.ONLY_A_CALL_GRANTS_WRITES, "WriteAdmission.under("),
+        Map.entry(CallRules.GATE_IS_IMMUTABLE, "MutableGate"),
         Map.entry(Rules.FAILURES_STATE_THEIR_CODE, "ApplyException.<init>("),
         Map.entry(Rules.ONLY_DEADLINE_WAITS, "Thread.sleep("),
         Map.entry(Rules.ONLY_DEADLINE_WAITS, "System.nanoTime("),
@@ -100,6 +105,26 @@ class ArchitectureTest {
     assertThat(violations().map(Map.Entry::getKey).distinct().toList())
         .containsExactlyInAnyOrderElementsOf(declared);
     assertThat(Rules.all()).containsAll(declared);
+  }
+
+  @Test
+  void namesAnnotationsOfStateInOnePackage() {
+    Pattern annotation = Pattern.compile("\"slipway\\.dev/[\\w.-]+");
+    Map<Boolean, Set<String>> named =
+        Codebase.sources()
+            .collect(
+                Collectors.partitioningBy(
+                    source ->
+                        source.className().startsWith("dev.slipway.kubernetes.internal.state."),
+                    Collectors.flatMapping(
+                        source ->
+                            annotation.matcher(source.text()).results().map(MatchResult::group),
+                        Collectors.toSet())));
+
+    assertThat(named.get(true))
+        .hasSizeGreaterThan(20)
+        .contains("\"slipway.dev/unfinished")
+        .doesNotContainAnyElementsOf(named.get(false));
   }
 
   @Test
@@ -234,7 +259,7 @@ class ArchitectureTest {
   }
 
   private static List<ArchRule> declared() {
-    return Stream.of(Rules.class, WriteRules.class)
+    return Stream.of(Rules.class, WriteRules.class, CallRules.class)
         .flatMap(rules -> Stream.of(rules.getDeclaredFields()))
         .filter(field -> field.getType().equals(ArchRule.class))
         .map(ArchitectureTest::value)

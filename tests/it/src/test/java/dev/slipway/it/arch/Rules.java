@@ -172,6 +172,7 @@ final class Rules {
     return Stream.of(
             moduleRules(),
             WriteRules.all(),
+            CallRules.all(),
             Stream.of(
                 PLANNING_IS_PURE,
                 PLANNING_IS_DETERMINISTIC,
@@ -608,12 +609,15 @@ final class Rules {
               BASE + "core..",
               BASE + "kubernetes.internal.engine",
               BASE + "kubernetes.internal.session",
+              BASE + "kubernetes.internal.call",
               "..fixture.core..")
           .should()
           .dependOnClassesThat()
           .areAssignableTo(ThreadLocal.class)
           .orShould()
           .callMethod(Field.class, "get", Object.class)
+          .orShould()
+          .callMethod(Class.class, "isHidden")
           .because("the arguments and the result of a call show whose call it is");
 
   static final ArchRule NO_STATIC_STATE =

@@ -40,7 +40,7 @@ final class WriteRules {
       Rules.within(
           KUBERNETES + "write.KubernetesWriter",
           // The Lease, on which the admission depends.
-          KUBERNETES + "session.ClusterLease",
+          KUBERNETES + "call.ClusterLease",
           // Access reviews and tokens, which the API server doesn't store.
           KUBERNETES + "session.Permission",
           KUBERNETES + "preflight.RequiredPermissions",

@@ -11,11 +11,12 @@ import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.core.probe.SecuredAccess;
 import dev.slipway.core.security.Credentials;
 import dev.slipway.core.security.StoredUsers;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.credential.AcceptedPasswords;
 import dev.slipway.kubernetes.internal.image.NodeAgent;
 import dev.slipway.kubernetes.internal.image.SecretData;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateCodec;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
@@ -80,7 +81,7 @@ class ReleasedDeploymentsTest {
   void readsMarkersOfUnfinishedDeployment(String state, boolean isUnfinished) throws IOException {
     StoredObjects objects = StoredObjects.of(Release.FOURTH, state);
 
-    assertThat(AnnotationKey.UNFINISHED.of(objects.owner("renamed"))).hasSize(isUnfinished ? 1 : 0);
+    assertThat(StateCodec.read(objects.owner("renamed")).isUnfinished()).isEqualTo(isUnfinished);
     assertThat(texts(objects, "renamed-broker").get(NodeAgent.UNFINISHED_FILE))
         .matches(isUnfinished ? "\\d{10}" : "");
   }
@@ -94,7 +95,7 @@ class ReleasedDeploymentsTest {
             .orElseThrow();
 
     assertThat(lease.getMetadata().getAnnotations())
-        .containsEntry("slipway.dev/purpose", ClusterLease.MAINTENANCE);
+        .containsEntry("slipway.dev/purpose", Call.MAINTENANCE);
   }
 
   @Test
@@ -113,7 +114,7 @@ class ReleasedDeploymentsTest {
     SecurityPlan plan = SecurityPlan.of(objects.plan("passwords", providers)).orElseThrow();
     return new AcceptedPasswords(
             new StoredUsers(plan, credentials, Set.of(), new NoAccess()),
-            AnnotationKey.PASSWORDS.of(objects.owner("passwords")))
+            StateCodec.read(objects.owner("passwords")).read(StateField.PASSWORDS))
         .wasAccepted("till");
   }
 

@@ -11,7 +11,8 @@ import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.image.StartDefaults;
 import dev.slipway.kubernetes.internal.image.ZooKeeperEntrypoint;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateCodec;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
@@ -51,8 +52,9 @@ class ReleasedLayoutsTest {
     assertThat(plan.spec()).isEqualTo(ReleasedLayoutSpecs.large());
     assertThat(PlanJson.of(providers.json()).write(plan))
         .isEqualTo(CompressedText.decode(owner.getBinaryData().getOrDefault("plan.json.gz", "")));
-    assertThat(AnnotationKey.TOPIC_SETTINGS.of(owner))
-        .isEqualTo(ReleasedLayoutSpecs.removedTopicSettings());
+    assertThat(StateCodec.read(owner).read(StateField.TOPIC_SETTINGS))
+        .map(setting -> setting.topic() + "/" + setting.name())
+        .containsExactlyInAnyOrderElementsOf(ReleasedLayoutSpecs.removedTopicSettings());
   }
 
   @ParameterizedTest

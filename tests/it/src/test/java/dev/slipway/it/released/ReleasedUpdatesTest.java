@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.planning.LastStage;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
-import dev.slipway.kubernetes.internal.state.StateVersion;
+import dev.slipway.kubernetes.internal.state.Entities;
+import dev.slipway.kubernetes.internal.state.StateCodec;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.origin.StateVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +32,8 @@ class ReleasedUpdatesTest {
 
     assertThat(objects.plan("shop", providers).spec())
         .isEqualTo(ReleasedServiceSpecs.withTeam(ReleasedServiceSpecs.teams()));
-    assertThat(AnnotationKey.PENDING.of(objects.owner("shop")))
-        .containsExactlyInAnyOrder("topic:returns", "user:desk");
+    assertThat(StateCodec.read(objects.owner("shop")).read(StateField.PENDING).entities())
+        .isEqualTo(new Entities(Set.of("returns"), Set.of("desk")));
   }
 
   @Test
@@ -75,8 +78,8 @@ class ReleasedUpdatesTest {
             .orElseThrow();
 
     assertThat(lease.getMetadata().getAnnotations())
-        .containsEntry("slipway.dev/purpose", ClusterLease.UPDATE)
-        .containsEntry("slipway.dev/steps", String.join("; ", ClusterLease.UPDATE_STEPS));
+        .containsEntry("slipway.dev/purpose", Call.UPDATE)
+        .containsEntry("slipway.dev/steps", String.join("; ", Call.UPDATE_STEPS));
   }
 
   @Test
@@ -86,6 +89,6 @@ class ReleasedUpdatesTest {
     ClusterSpec goal = ReleasedServiceSpecs.staged("3.9.2");
 
     assertThat(stored).isNotEqualTo(goal);
-    assertThat(LastStage.of(objects.owner("shop"), stored)).isEqualTo(goal);
+    assertThat(LastStage.of(StateCodec.read(objects.owner("shop")), stored)).isEqualTo(goal);
   }
 }

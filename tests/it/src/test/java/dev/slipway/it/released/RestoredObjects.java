@@ -3,6 +3,7 @@ package dev.slipway.it.released;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.testing.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -80,8 +81,10 @@ final class RestoredObjects implements AfterEachCallback {
     // addresses.
     created.add(server.client().resource(object).create());
     // The creator of an object becomes the manager of all its fields.
-    WriteAdmission admission = new WriteAdmission("any", object.getMetadata().getNamespace());
-    admission.hold(() -> {});
+    String namespace = object.getMetadata().getNamespace();
+    WriteAdmission admission =
+        WriteAdmission.withoutLease("any", namespace)
+            .under(() -> {}, Request.of("any", namespace, "a test"));
     FieldManagers.restore(new KubernetesWriter(server.client(), admission), object);
     JsonNode status =
         server

@@ -85,14 +85,30 @@ class AdmissionSimulationTest {
     String approval = caller.target.diff(next).summary().approval();
     caller.before("pods/shop-broker-0", () -> setByHand("orders", "-1"));
 
-    assertThatThrownBy(() -> caller.target.deployApproved(next, approval))
+    caller.target.deployApproved(next, approval).close();
+
+    assertThat(settings("orders")).containsEntry(RETENTION, "-1");
+    assertThat(caller.target.diff(next).summary().kept()).hasSize(1);
+  }
+
+  @Test
+  void stopsBeforeNamedRetentionThatRisesByHandAfterApproval() {
+    deploy(plain);
+    ClusterSpec next = Pair.BUFFER.after.apply(plain);
+    KubernetesTarget naming = caller.target.undoManualChanges("topic/orders");
+    String approval = naming.diff(next).summary().approval();
+    caller.before("pods/shop-broker-0", () -> setByHand("orders", "-1"));
+
+    assertThatThrownBy(() -> naming.deployApproved(next, approval))
         .satisfies(hasCode(FailureCode.NOT_APPROVED))
         .hasMessageContaining("change retention.ms of topic orders from -1 to " + DAY);
 
+    assertThatThrownBy(() -> naming.deployApproved(next, approval))
+        .satisfies(hasCode(FailureCode.NOT_APPROVED));
     assertThat(settings("orders")).containsEntry(RETENTION, "-1");
-    Changes rest = caller.target.diff(next);
+    Changes rest = naming.diff(next);
     assertThat(rest.summary().has(Risk.Kind.DELETES_DATA)).isTrue();
-    caller.target.deployApproved(next, rest.summary().approval()).close();
+    naming.deployApproved(next, rest.summary().approval()).close();
     assertThat(settings("orders")).containsEntry(RETENTION, DAY);
   }
 
@@ -128,7 +144,11 @@ class AdmissionSimulationTest {
     caller.before("configmaps/shop-slipway", () -> simulation.admin().createAcls(List.of(denial)));
 
     assertThatThrownBy(
-            () -> update(caller, spec -> spec.editUser("billing", user -> user.consume("orders"))))
+            () ->
+                update(
+                    caller,
+                    spec -> spec.editUser("billing", user -> user.consume("orders")),
+                    Risk.Kind.WEAKENS_SECURITY))
         .satisfies(hasCode(FailureCode.NOT_APPROVED))
         .hasMessageContaining("delete an ACL of User:billing (deny WRITE on TOPIC orders)");
 

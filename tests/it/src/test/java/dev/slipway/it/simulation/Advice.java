@@ -67,6 +67,8 @@ final class Advice {
     return Map.of(
             "holdBeforeFinalizing()",
             Option.HOLD,
+            "keepHold()",
+            Option.KEEP_HOLD,
             "forceConflicts()",
             Option.FORCE,
             "deleteEmptiedVolumes()",
@@ -74,7 +76,10 @@ final class Advice {
         .entrySet()
         .stream()
         .filter(
-            option -> advice.contains(option.getKey()) || advice.contains(option.getValue().flag))
+            option ->
+                advice.contains(option.getKey())
+                    || (option.getValue() != Option.KEEP_HOLD
+                        && advice.contains(option.getValue().flag)))
         .map(Map.Entry::getValue)
         .toList();
   }

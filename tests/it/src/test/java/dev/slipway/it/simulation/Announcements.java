@@ -89,11 +89,19 @@ record Announcements(
                     || !(Stream.of(Unlisted.values()).anyMatch(one -> one.matches.test(write))
                         || isListed(write)
                         || keepsValue(write, settingsAfterwards)
+                        || isUnreadSharedQuota(write)
                         || followsFromStep(write)
                         || new StagedWrites(diff).contains(write)
                         || followsFromTakeover(write, writes)
                         || endsReload(write)))
         .toList();
+  }
+
+  /** Checks for the quota of a client id or of all users, which only Kafka's response shows. */
+  private boolean isUnreadSharedQuota(Write write) {
+    return write.request().equals("alterClientQuotas")
+        && write.name().isEmpty()
+        && diff.summary().notCompared().stream().anyMatch(part -> part.contains("users"));
   }
 
   /** Checks for a setting that a request repeats, or deletes although it is absent. */

@@ -1,6 +1,7 @@
 package dev.slipway.it.simulation;
 
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.json.JsonLeaves;
@@ -14,10 +15,10 @@ import java.util.stream.Stream;
 /** A diff with the state from which it was made, to compare it with what a deployment has done. */
 record Approval(Simulation simulation, Changes diff, ClusterState before, int restartsBefore) {
 
-  static Approval of(Simulation simulation, ClusterSpec spec) {
+  static Approval of(Simulation simulation, KubernetesTarget target, ClusterSpec spec) {
     return new Approval(
         simulation,
-        new Caller(simulation).target.diff(spec),
+        target.diff(spec),
         ClusterState.of(simulation),
         simulation.read(simulation.kubernetes.restarted::size));
   }

@@ -61,7 +61,7 @@ enum CallStep implements Walk.Kind {
     switch (this) {
       case DEPLOY -> calls.run(withOptions(calls.deploy(Edit.some(dice)), dice), dice);
       case DEPLOY_APPROVED ->
-          calls.run(withOptions(calls.deployApproved(Edit.some(dice)), dice), dice);
+          calls.runJob(withOptions(calls.deployApproved(Edit.some(dice)), dice), dice);
       case UPDATE ->
           calls.run(
               withOptions(calls.update(Edit.some(dice)), dice).with(List.of(), risks(dice)), dice);
@@ -112,10 +112,17 @@ enum CallStep implements Walk.Kind {
 
   static Call withOptions(Call call, Dice dice) {
     return call.with(
-        Stream.of(Option.values())
-            .filter(option -> dice.chance(option == Option.HOLD ? 50 : 15))
-            .toList(),
-        List.of());
+            Stream.of(Option.values())
+                .filter(option -> dice.chance(option == Option.HOLD ? 50 : 15))
+                .toList(),
+            List.of())
+        .undoing(
+            Stream.of(
+                    "topic/" + dice.topic(),
+                    "user/" + dice.of(dice.user(), dice.user(), "*"),
+                    "brokers")
+                .filter(name -> dice.chance(15))
+                .toList());
   }
 
   private static List<Risk.Kind> risks(Dice dice) {
@@ -144,9 +151,14 @@ enum CallStep implements Walk.Kind {
               walk.tell(
                   () -> {
                     walk.records.giveUp(topic::equals);
+                    walk.records.setDeleted(Set.of(topic));
                     walk.irreversible.requestDeletion(("topic " + topic)::equals);
                   });
-              walk.simulation.callerOf(target).deleteTopics(target, Set.of(topic));
+              try {
+                walk.simulation.callerOf(target).deleteTopics(target, Set.of(topic));
+              } finally {
+                walk.tell(() -> walk.records.setDeleted(Set.of()));
+              }
             }),
         dice);
   }

@@ -13,12 +13,14 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.Until;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,6 +107,9 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
     private Optional<OtherChange> otherChange = Optional.empty();
     private volatile boolean isOvertaken;
 
+    /** The approval of each goal whose deployment was interrupted. */
+    private final Map<ClusterSpec, String> interrupted = new HashMap<>();
+
     Run(Case one, Simulation simulation, Optional<ClusterState> expected) {
       this.one = one;
       this.pair = one.pair;
@@ -155,7 +160,8 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
       simulation.change("end", invariants::checkUsers);
       expected.ifPresent(state -> requireEqual(end, state));
       if (pair == Pair.TAKEOVER && condition == Condition.CHANGED_BY_HAND) {
-        // A takeover keeps a retention that was raised by hand. Only an approval lowers it.
+        // A takeover keeps a retention that was raised by hand. Only a caller that names it lowers
+        // it.
         otherChange = Optional.empty();
         complete();
         simulation.settle();
@@ -227,7 +233,10 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
     private boolean change(Caller caller, boolean isBlocked) {
       simulation.settle();
       Optional<Approval> approval =
-          otherChange.isPresent() ? Optional.empty() : Optional.of(Approval.of(simulation, goal));
+          otherChange.isPresent()
+              ? Optional.empty()
+              : Optional.of(Approval.of(simulation, naming(new Caller(simulation).target), goal));
+      approval.ifPresent(this::requireContinued);
       isIrreversible |=
           approval
               .filter(approved -> approved.diff().summary().has(Risk.Kind.IRREVERSIBLE))
@@ -242,7 +251,7 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
           caller.begin(
               target ->
                   approval.ifPresentOrElse(
-                      approved -> target.deployApproved(goal, approved.text()).close(),
+                      approved -> naming(target).deployApproved(goal, approved.text()).close(),
                       () -> otherChange.orElseThrow().run().accept(caller)));
       if (isBlocked) {
         endCondition(caller, call);
@@ -270,7 +279,30 @@ record Case(Pair pair, Layout layout, Condition condition, Fault fault, Course c
         simulation.lease().delete();
       }
       simulation.expireLease();
+      interrupted.clear();
+      approval
+          .filter(any -> failure.isPresent())
+          .ifPresent(begun -> interrupted.put(goal, begun.text()));
       return failure.isEmpty();
+    }
+
+    /** Returns a target that undoes the changes by hand of this case. */
+    private KubernetesTarget naming(KubernetesTarget target) {
+      return condition == Condition.CHANGED_BY_HAND
+          ? target.undoManualChanges("topic/orders", "brokers")
+          : target;
+    }
+
+    /**
+     * Checks that an interrupted deployment needs no other approval, unless a node has changed its
+     * state.
+     */
+    private void requireContinued(Approval now) {
+      simulation.require(
+          condition.blocks()
+              || now.diff().isEmpty()
+              || interrupted.getOrDefault(goal, now.text()).equals(now.text()),
+          "the approval of the interrupted deployment doesn't continue it");
     }
 
     /** Ends the condition, or kills the caller, when the caller waits and has done what it can. */

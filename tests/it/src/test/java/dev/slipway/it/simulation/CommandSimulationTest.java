@@ -3,6 +3,8 @@ package dev.slipway.it.simulation;
 import static dev.slipway.dsl.Slipway.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.cli.CommandRun;
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.it.simulation.WalkCalls.Call;
 import dev.slipway.it.simulation.WalkCalls.Option;
 import dev.slipway.kubernetes.change.Risk;
@@ -10,13 +12,16 @@ import dev.slipway.testing.ApiServerExtension;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Takes fixed steps of a walk with the command, and tests what the judges find. */
+/** Takes fixed steps of a walk with the command. */
 @Tag("api-server")
 class CommandSimulationTest {
 
@@ -54,9 +59,43 @@ class CommandSimulationTest {
     return result;
   }
 
-  private static void assertFinds(String violation, Consumer<Walk> steps) {
+  private static void assertNoViolations(Consumer<Walk> steps) {
     Walk.Result result = walk(steps);
-    assertThat(result.violations()).as("%s", result).singleElement().asString().contains(violation);
+    assertThat(result.violations()).as("%s", result).isEmpty();
+  }
+
+  private static void assertSucceeds(Walk walk, Call call) {
+    walk.calls.run(call);
+    assertThat(walk.calls.lastFailure()).isEmpty();
+  }
+
+  private static void raiseRetentionOfOrders(Walk walk) {
+    KafkaToolStep.configure(
+        walk, ConfigResource.Type.TOPIC, "orders", "retention.ms", Optional.of("-1"));
+    walk.produce();
+  }
+
+  private static String retention(Walk walk, String topic) {
+    return walk.simulation.read(
+        () ->
+            walk.kafka
+                .topics
+                .getOrDefault(topic, new TopicModel())
+                .settings
+                .getOrDefault("retention.ms", ""));
+  }
+
+  private static boolean billingReads(Walk walk) {
+    return walk.simulation.read(
+        () ->
+            walk.kafka
+                .authorizer(walk.kafka.brokers().get(0))
+                .allows("User:billing", AclOperation.READ, "audit"));
+  }
+
+  private static short metadataVersion(Walk walk) {
+    return walk.simulation.read(
+        () -> walk.kafka.features.getOrDefault("metadata.version", (short) 0));
   }
 
   private static Call apply(Walk walk, Edit edit, Risk.Kind... accepted) {
@@ -80,67 +119,111 @@ class CommandSimulationTest {
   }
 
   @Test
-  void findsLossInOtherTopic() {
-    assertFinds(
-        "records of orders expire",
+  void keepsRecordsOfOtherTopic() {
+    assertNoViolations(
         walk -> {
-          KafkaToolStep.configure(
-              walk, ConfigResource.Type.TOPIC, "orders", "retention.ms", Optional.of("-1"));
-          walk.produce();
+          raiseRetentionOfOrders(walk);
           Edit shorter =
               new Edit(
                   "audit retention.ms=1 day",
                   spec -> spec.editTopic("audit", one -> one.setting("retention.ms", "86400000")));
-          walk.calls.run(apply(walk, shorter, Risk.Kind.DELETES_DATA));
+          assertSucceeds(walk, apply(walk, shorter, Risk.Kind.DELETES_DATA));
+          assertThat(retention(walk, "audit")).isEqualTo("86400000");
+          assertThat(retention(walk, "orders")).isEqualTo("-1");
+
+          assertSucceeds(
+              walk,
+              apply(walk, Edit.NONE, Risk.Kind.DELETES_DATA).undoing(List.of("topic/orders")));
+          assertThat(retention(walk, "orders")).isEqualTo("86400000");
         });
   }
 
   @Test
-  void findsEndOfDenial() {
-    assertFinds(
-        "User:billing was locked out",
+  void findsLossOfWhichJudgesAreNotTold() {
+    List<String> arguments =
+        List.of("apply", "-", "--accept-risk=deletes-data", "--undo-manual-changes=topic/orders");
+
+    Walk.Result result =
+        walk(
+            walk -> {
+              raiseRetentionOfOrders(walk);
+              String file = SpecJson.create().write(walk.calls.stored());
+              walk.calls.run(Call.of("apply", target -> CommandRun.of(target, file, arguments)));
+            });
+
+    assertThat(result.violations()).singleElement().asString().contains("records of orders expire");
+  }
+
+  @Test
+  void keepsDenialUnlessUserIsNamed() {
+    assertNoViolations(
         walk -> {
           KafkaToolStep.lockOut(walk, "billing");
-          walk.calls.run(apply(walk, MORE_PARTITIONS, Risk.Kind.values()));
+          Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.values());
+          assertSucceeds(walk, apply);
+          assertThat(billingReads(walk)).isFalse();
+
+          assertSucceeds(walk, apply.undoing(List.of("user/billing")));
+          assertThat(billingReads(walk)).isTrue();
         });
   }
 
   @Test
-  void findsRestoredAcls() {
-    assertFinds(
-        "User:billing had lost its ACLs",
+  void restoresAclsOnlyIfUserIsNamed() {
+    assertNoViolations(
         walk -> {
           KafkaToolStep.removeAcls(walk, "billing");
-          walk.calls.run(apply(walk, MORE_PARTITIONS, Risk.Kind.values()));
+          Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.values());
+          walk.calls.run(apply);
+          assertThat(billingReads(walk)).isFalse();
+
+          assertSucceeds(walk, apply.undoing(List.of("user/billing")));
+          assertThat(billingReads(walk)).isTrue();
         });
   }
 
   @Test
-  void findsFinalizedHold() {
-    assertFinds(
-        "nobody has asked to raise the finalized version",
+  void keepsHoldUntilItIsFinalized() {
+    assertNoViolations(
         walk -> {
+          short former = metadataVersion(walk);
           Edit upgrade =
               new Edit(
                   "version 3.9.2",
                   spec -> cluster(spec).kafka(one -> one.version("3.9.2")).build());
-          Call held =
-              apply(walk, upgrade, Risk.Kind.values()).with(List.of(Option.HOLD), List.of());
-          assertThat(walk.calls.run(held)).isTrue();
-          walk.calls.run(apply(walk, MORE_PARTITIONS, Risk.Kind.IRREVERSIBLE));
+          assertSucceeds(
+              walk, apply(walk, upgrade, Risk.Kind.values()).with(List.of(Option.HOLD), List.of()));
+          Call apply = apply(walk, MORE_PARTITIONS, Risk.Kind.IRREVERSIBLE);
+          assertSucceeds(walk, apply);
+          assertThat(metadataVersion(walk)).isEqualTo(former);
+
+          assertSucceeds(walk, apply.with(List.of(Option.FINALIZE), List.of()));
+          assertThat(metadataVersion(walk)).isGreaterThan(former);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--approval", WalkCommands.FOR_RISKS})
+  void continuesWithSameApproval(String flag) {
+    assertNoViolations(
+        walk -> {
+          Caller killed = new Caller(walk.simulation);
+          killed.before("kafka/createPartitions", killed::kill);
+          Call apply = walk.commands.applyApproved(MORE_PARTITIONS, flag);
+          assertThat(walk.calls.run(apply, killed)).isFalse();
+
+          assertSucceeds(walk, apply);
         });
   }
 
   @Test
-  void findsRefusedRetry() {
-    assertFinds(
-        "the same call is refused",
+  void needsMatchingApprovalOnlyForRisks() {
+    assertNoViolations(
         walk -> {
-          Caller killed = new Caller(walk.simulation);
-          killed.before("kafka/createPartitions", killed::kill);
-          assertThat(walk.calls.run(walk.commands.applyApproved(MORE_PARTITIONS), killed))
-              .isFalse();
-          walk.commands.retry();
+          Edit topic =
+              new Edit("a new topic", spec -> spec.editTopic("invoices", one -> one.partitions(1)));
+          assertSucceeds(walk, walk.commands.applyOutdated(topic));
+          assertThat(walk.calls.run(walk.commands.applyOutdated(MORE_PARTITIONS))).isFalse();
         });
   }
 }

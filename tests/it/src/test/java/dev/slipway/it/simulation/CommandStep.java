@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 enum CommandStep implements Walk.Kind {
   APPLY(25),
   APPLY_APPROVED(10),
+  APPLY_OUTDATED(4),
   DIFF(3),
   STATUS(3);
 
@@ -33,17 +34,19 @@ enum CommandStep implements Walk.Kind {
             Stream.of(Risk.Kind.values()).filter(kind -> dice.chance(65)).toList();
         runJob(walk, apply.with(List.of(), risks), dice);
       }
-      case APPLY_APPROVED -> runJob(walk, commands.applyApproved(Edit.some(dice)), dice);
+      case APPLY_APPROVED ->
+          runJob(
+              walk,
+              commands.applyApproved(
+                  Edit.some(dice), dice.of("--approval", WalkCommands.FOR_RISKS)),
+              dice);
+      case APPLY_OUTDATED -> runJob(walk, commands.applyOutdated(Edit.some(dice)), dice);
       case DIFF -> walk.calls.run(CallStep.withOptions(commands.diff(Edit.some(dice)), dice));
       case STATUS -> walk.calls.run(commands.status());
     }
   }
 
-  /** Runs a command, and sometimes repeats it as a Job does. */
-  private static void runJob(Walk walk, Call plain, Dice dice) {
-    Call call = CallStep.withOptions(plain, dice);
-    if (!walk.calls.run(call, dice) && dice.chance(60)) {
-      walk.commands.retry();
-    }
+  private static void runJob(Walk walk, Call call, Dice dice) {
+    walk.calls.runJob(CallStep.withOptions(call, dice), dice);
   }
 }

@@ -8,7 +8,8 @@ import dev.slipway.core.model.LayoutSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.dsl.VariedSentence;
 import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.StateReader;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.internal.takeover.ForeignCluster;
@@ -131,7 +132,8 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
     Optional<TakeoverState> begun =
         TakeoverState.read(TargetContext.of(options), simulation.namespace, Layout.CLUSTER);
     if (begun.isEmpty()
-        && DeployedSpec.read(TargetContext.of(options), Layout.CLUSTER, simulation.namespace)
+        && new StateReader(TargetContext.of(options))
+            .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
             .isPresent()) {
       return new Changes(List.of());
     }
@@ -147,7 +149,8 @@ record ForeignRelease(Simulation simulation, ClusterSpec spec, ForeignCluster fo
         () -> TakeoverState.read(TargetContext.of(options), simulation.namespace, Layout.CLUSTER);
     Optional<TakeoverState> begun = stored.get();
     if (begun.isEmpty()
-        && DeployedSpec.read(TargetContext.of(options), Layout.CLUSTER, simulation.namespace)
+        && new StateReader(TargetContext.of(options))
+            .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
             .isPresent()) {
       return;
     }

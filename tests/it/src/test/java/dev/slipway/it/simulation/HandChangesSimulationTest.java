@@ -13,8 +13,10 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.KubernetesDeployment;
 import dev.slipway.kubernetes.KubernetesTarget;
+import dev.slipway.kubernetes.change.ChangedValue;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Summary;
 import dev.slipway.testing.ApiServerExtension;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +75,7 @@ class HandChangesSimulationTest {
   }
 
   @Test
-  void leavesRetentionUntilItsRiskIsApproved() {
+  void leavesRetentionUntilItIsNamed() {
     target.deploy(spec).close();
     byHand(
         () -> {
@@ -103,11 +105,23 @@ class HandChangesSimulationTest {
     assertThat(caller.writes).isEmpty();
 
     Changes diff = target.diff(spec);
-    assertThat(diff.summary().has(Risk.Kind.DELETES_DATA)).isTrue();
-    assertThat(diff.warnings())
-        .filteredOn(one -> one.toString().contains("Only deployApproved"))
-        .hasSize(2);
-    target.deployApproved(spec, diff.summary().approval()).close();
+    assertThat(diff.isEmpty()).isTrue();
+    assertThat(diff.summary().kept())
+        .extracting(ChangedValue::path)
+        .containsExactly(OF_BROKERS, RETENTION);
+    assertThat(diff.toString())
+        .contains(
+            "Manual changes that are kept",
+            "= Topic orders retention.ms: " + MONTH + " (specified: " + HOUR + ")");
+    ClusterSpec shorter = spec.editTopic("audit", topic -> topic.setting(RETENTION, DAY));
+    target.deployApproved(shorter, target.diff(shorter).summary().approval()).close();
+    assertThat(List.of(orders().get(RETENTION), topic("audit").get(RETENTION)))
+        .containsExactly(MONTH, DAY);
+
+    KubernetesTarget naming = target.undoManualChanges("topic/orders", "brokers");
+    Summary undoing = naming.diff(shorter).summary();
+    assertThat(undoing.has(Risk.Kind.DELETES_DATA)).isTrue();
+    naming.deployApproved(shorter, undoing.approval()).close();
     assertThat(List.of(orders().get(RETENTION), kafka.dynamic("").get(OF_BROKERS)))
         .containsExactly(HOUR, DAY);
   }
@@ -287,7 +301,7 @@ class HandChangesSimulationTest {
 
     target.deploy(secured).close();
     assertThat(kafka.acls).contains(DENIAL).doesNotContain(granted);
-    assertThat(target.diff(secured).summary().has(Risk.Kind.WEAKENS_SECURITY)).isTrue();
+    assertThat(target.diff(secured).summary().kept()).hasSize(1);
 
     assertThat(
             update(
@@ -302,6 +316,8 @@ class HandChangesSimulationTest {
 
     target.deploy(secured).close();
     target.deployApproved(secured, target.diff(secured).summary().approval()).close();
+    assertThat(kafka.acls).contains(DENIAL);
+    target.undoManualChanges("user/billing").deploy(secured).close();
     assertThat(kafka.acls).doesNotContain(DENIAL);
   }
 

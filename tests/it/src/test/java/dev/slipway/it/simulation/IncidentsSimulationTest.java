@@ -401,7 +401,8 @@ class IncidentsSimulationTest {
 
     Summary summary = target.diff(Pair.TOPICS.after.apply(spec)).summary();
 
-    assertThat(summary.has(Risk.Kind.DELETES_DATA)).isTrue();
+    assertThat(summary.has(Risk.Kind.IRREVERSIBLE)).isTrue();
+    assertThat(summary.kept()).as("the former retention is unknown").hasSize(1);
     assertThat(summary.notCompared())
         .singleElement()
         .asString()

@@ -4,7 +4,8 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.StateReader;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.util.List;
@@ -35,7 +36,8 @@ final class NoWork {
     Changes diff;
     try {
       Optional<ClusterSpec> spec =
-          DeployedSpec.read(TargetContext.of(caller.options), Layout.CLUSTER, simulation.namespace);
+          new StateReader(TargetContext.of(caller.options))
+              .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace));
       if (spec.isEmpty()) {
         return;
       }

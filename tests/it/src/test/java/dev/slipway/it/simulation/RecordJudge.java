@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The invariant that an acknowledged record is lost only by a step by hand, or by a value that a
- * caller has changed or approved. It knows the model and the specifications, and no diff.
+ * caller has changed or named. It knows the model and the specifications, and no diff.
  */
 final class RecordJudge {
 
@@ -49,6 +49,8 @@ final class RecordJudge {
 
   /** The records that have expired during the running restore; empty if none runs. */
   private Optional<List<KafkaModel.Expiry>> duringRestore = Optional.empty();
+
+  private Set<String> deleted = Set.of();
 
   RecordJudge(Simulation simulation, ClusterSpec spec) {
     this.simulation = simulation;
@@ -100,11 +102,11 @@ final class RecordJudge {
   /**
    * Notes that a caller asks for the values in which a specification differs from the stored one.
    */
-  void request(ClusterSpec spec, Predicate<Setting> isApproved) {
+  void request(ClusterSpec spec, Predicate<Setting> isNamed) {
     given = spec;
     Setting.of(stored, spec)
         .filter(setting -> setting.isManagedBy(spec))
-        .filter(setting -> !setting.in(stored).equals(setting.in(spec)) || isApproved.test(setting))
+        .filter(setting -> !setting.in(stored).equals(setting.in(spec)) || isNamed.test(setting))
         .forEach(
             setting -> {
               requested.add(setting);
@@ -152,6 +154,11 @@ final class RecordJudge {
             givenUp.add(record);
           }
         });
+  }
+
+  /** Sets the topics that the running call deletes, with the records that they get meanwhile. */
+  void setDeleted(Set<String> topics) {
+    deleted = topics;
   }
 
   /** Gives up the records that no replica in sync has. A failure by hand has left them so. */
@@ -249,6 +256,7 @@ final class RecordJudge {
             simulation.require(
                 now.containsKey(record)
                     || topic.startsWith("__")
+                    || deleted.contains(topic)
                     || isByHand
                     || givenUp.contains(record),
                 "the last copy of records of " + topic + " is gone"));

@@ -16,9 +16,9 @@ import dev.slipway.core.problem.BackupException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.KubernetesDeployment;
+import dev.slipway.kubernetes.internal.call.LeasedRestore;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.LeasedRestore;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.verify.internal.request.KafkaRequests;
@@ -435,7 +435,8 @@ class RestoreSimulationTest {
                 Restore.class.getClassLoader(),
                 new Class<?>[] {ExtendedRestore.class},
                 (proxy, subjectTo, arguments) -> {
-                  admission.set((RestoreAdmission) arguments[0]);
+                  admission.set(
+                      ((RestoreAdmission) arguments[0]).accepting(change -> false, Set.of()));
                   return subjectTo.invoke(real, arguments);
                 });
     ClusterRef cluster = ClusterRef.of(spec);

@@ -297,10 +297,12 @@ class TenantsSimulationTest {
     tenants.lockOutByHand("red");
     UnaryOperator<ClusterSpec> more = spec -> spec.editUser("red", user -> user.group("more"));
 
-    assertThatThrownBy(() -> tenants.update(target, more))
-        .satisfies(hasCode(FailureCode.NOT_APPROVED))
-        .hasMessageContaining("User:red: deny ALL on TOPIC *");
-    tenants.update(target, more, Risk.Kind.WEAKENS_SECURITY);
+    assertThat(tenants.update(target, more).toString())
+        .contains("User:red ACL: deny ALL on TOPIC *");
+    tenants.update(
+        target,
+        spec -> spec.editUser("red", user -> user.group("further")),
+        Risk.Kind.WEAKENS_SECURITY);
     tenants.lockOutByHand("red");
     tenants.update(target, spec -> spec.withoutUser("red"));
 

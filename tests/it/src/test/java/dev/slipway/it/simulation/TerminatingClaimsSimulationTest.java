@@ -16,6 +16,7 @@ import dev.slipway.kubernetes.internal.takeover.Takeover;
 import dev.slipway.kubernetes.internal.takeover.TakeoverState;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
@@ -266,10 +267,14 @@ class TerminatingClaimsSimulationTest {
 
   /** Returns a writer that holds the Lease, and may delete everything but claims. */
   private KubernetesWriter writer(KubernetesClient account) {
-    WriteAdmission admission = new WriteAdmission(Layout.CLUSTER, namespace);
-    admission.hold(() -> {});
-    admission.accept(
-        Acceptance.deleting(object -> !object.getKind().equals("PersistentVolumeClaim")));
+    WriteAdmission admission =
+        WriteAdmission.withoutLease(Layout.CLUSTER, namespace)
+            .under(
+                () -> {},
+                Request.of(Layout.CLUSTER, namespace, "a test")
+                    .accepting(
+                        Acceptance.deleting(
+                            object -> !object.getKind().equals("PersistentVolumeClaim"))));
     return new KubernetesWriter(account, admission);
   }
 

@@ -177,7 +177,9 @@ class TurnsSimulationTest {
           Duration.ofSeconds(1),
           limit ->
               catchThrowable(
-                  () -> tenants.update(service.target.withTimeout(limit), Tenants.team("late"))),
+                  () ->
+                      tenants.update(
+                          service.target.withTimeout(limit), "late", Tenants.team("late"))),
           thrown -> assertThat(thrown).hasMessageContaining("continues in this JVM"));
     }
 
@@ -185,7 +187,8 @@ class TurnsSimulationTest {
             simulation.lease().require().getMetadata().getAnnotations().get("slipway.dev/waiting"))
         .isEmpty();
     mayGoOn.complete(true);
-    assertThat(tenants.update(service.target, Tenants.team("late")).toString()).contains("late");
+    assertThat(tenants.update(service.target, "late", Tenants.team("late")).toString())
+        .contains("late");
   }
 
   @Test

@@ -296,6 +296,7 @@ class UserSecretsSimulationTest {
 
   /** Returns a writer that can only read. */
   private KubernetesWriter reader(KubernetesClient client) {
-    return new KubernetesWriter(client, new WriteAdmission(Layout.CLUSTER, simulation.namespace));
+    return new KubernetesWriter(
+        client, WriteAdmission.withoutLease(Layout.CLUSTER, simulation.namespace));
   }
 }

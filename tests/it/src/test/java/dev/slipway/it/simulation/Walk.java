@@ -26,6 +26,7 @@ final class Walk {
   final RecordJudge records;
   final AccessJudge access;
   final IrreversibleJudge irreversible;
+  final ExitCodeJudge exitCodes;
   final WalkCalls calls;
   final WalkCommands commands;
 
@@ -41,6 +42,7 @@ final class Walk {
     this.records = new RecordJudge(simulation, spec);
     this.access = new AccessJudge(simulation);
     this.irreversible = new IrreversibleJudge(simulation);
+    this.exitCodes = new ExitCodeJudge(simulation);
     this.calls = new WalkCalls(this, spec);
     this.commands = new WalkCommands(this);
   }
@@ -81,8 +83,6 @@ final class Walk {
                 KafkaToolStep.values(),
                 KubectlStep.values())
             .flatMap(Stream::of)
-            // The command has the faults that CommandSimulationTest shows.
-            .filter(kind -> !(kind instanceof CommandStep) || Boolean.getBoolean("walk.command"))
             .toList();
     int[] weights = kinds.stream().mapToInt(Kind::weight).toArray();
     Dice dice = new Dice(seed, seed);

@@ -12,7 +12,8 @@ import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Summary;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.StateReader;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import java.time.Duration;
 import java.util.Collection;
@@ -24,8 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,12 +62,14 @@ final class WalkCalls {
     this.stored = spec;
   }
 
-  /** The options of a target, with their flags. */
+  /** The options of a target, with their flags. The command has no flag for its defaults. */
   enum Option {
     HOLD("--hold-before-finalizing"),
     FORCE("--force-conflicts"),
     DELETE_EMPTIED_VOLUMES("--delete-emptied-volumes"),
-    THROTTLE("--throttle-replication=1Mi");
+    THROTTLE("--throttle-replication=1Mi"),
+    KEEP_HOLD(""),
+    FINALIZE("--finalize");
 
     final String flag;
 
@@ -89,16 +90,25 @@ final class WalkCalls {
     QUERY
   }
 
-  /** A call that can be repeated. */
+  /**
+   * A call that can be repeated.
+   *
+   * @param undone the names whose manual changes it asks to undo, such as {@code topic/orders}
+   */
   record Call(
       String text,
       Set<Option> options,
       Set<Risk.Kind> risks,
+      Set<String> undone,
       Way way,
       BiConsumer<Call, KubernetesTarget> work) {
 
+    Call(String text, Way way, BiConsumer<Call, KubernetesTarget> work) {
+      this(text, Set.of(), Set.of(), Set.of(), way, work);
+    }
+
     static Call of(String text, Consumer<KubernetesTarget> work) {
-      return new Call(text, Set.of(), Set.of(), Way.METHOD, (call, target) -> work.accept(target));
+      return new Call(text, Way.METHOD, (call, target) -> work.accept(target));
     }
 
     boolean isDeployment() {
@@ -110,7 +120,26 @@ final class WalkCalls {
     }
 
     Call with(Collection<Option> moreOptions, Collection<Risk.Kind> moreRisks) {
-      return new Call(text, union(options, moreOptions), union(risks, moreRisks), way, work);
+      return new Call(
+          text, union(options, moreOptions), union(risks, moreRisks), undone, way, work);
+    }
+
+    Call undoing(Collection<String> names) {
+      return new Call(text, options, risks, union(undone, names), way, work);
+    }
+
+    boolean undoes(RecordJudge.Setting setting) {
+      return undone.contains(
+          setting.topic().equals(RecordJudge.BROKERS) ? "brokers" : "topic/" + setting.topic());
+    }
+
+    boolean undoes(String principal) {
+      return undone.contains(principal.replaceFirst("^User:", "user/"));
+    }
+
+    /** Checks whether it keeps a hold that an earlier call has stored. */
+    boolean keepsHold() {
+      return isCommand() ? !options.contains(Option.FINALIZE) : options.contains(Option.KEEP_HOLD);
     }
 
     private static <T> Set<T> union(Collection<T> some, Collection<T> others) {
@@ -122,6 +151,7 @@ final class WalkCalls {
     public String toString() {
       return text
           + (risks.isEmpty() ? "" : " accepting " + risks)
+          + (undone.isEmpty() ? "" : " undoing " + undone)
           + (options.isEmpty() ? "" : " with " + options);
     }
   }
@@ -129,9 +159,10 @@ final class WalkCalls {
   /**
    * A call that has failed, with the message that its caller has got.
    *
+   * @param isInterrupted whether it was killed, or has said that it can succeed later
    * @param isOvertaken whether somebody has made a change by hand while it ran
    */
-  record Failure(Call call, String message, boolean isKilled, boolean isOvertaken) {}
+  record Failure(Call call, String message, boolean isInterrupted, boolean isOvertaken) {}
 
   /** Returns the specification that is stored, or that was stored last. */
   ClusterSpec stored() {
@@ -165,11 +196,9 @@ final class WalkCalls {
     ClusterSpec spec = edit.function().apply(stored);
     return new Call(
         "deploy: " + edit.text(),
-        Set.of(),
-        Set.of(),
         Way.DEPLOY,
         (call, target) -> {
-          request(call, spec, true, setting -> false);
+          request(call, spec, true);
           target.deploy(spec).close();
         });
   }
@@ -178,55 +207,36 @@ final class WalkCalls {
   Call repair(String text) {
     return new Call(
         text,
-        Set.of(),
-        Set.of(),
         Way.DEPLOY,
         (call, target) -> {
-          request(call, stored, false, setting -> false);
+          request(call, stored, false);
           target.deploy(stored).close();
         });
   }
 
-  /** Returns a deployment whose caller has read the risks of its diff, and approves them. */
+  /** Returns a diff, and a deployment with its approval. Only that is repeated. */
   Call deployApproved(Edit edit) {
     ClusterSpec spec = edit.function().apply(stored);
+    StringBuilder approval = new StringBuilder();
     return new Call(
         "diff and deployApproved: " + edit.text(),
-        Set.of(),
-        Set.of(),
         Way.METHOD,
         (call, target) -> {
-          Summary summary = target.diff(spec).summary();
-          Predicate<String> hasRead =
-              words ->
-                  summary.risks().stream()
-                      .anyMatch(risk -> risk.description().matches("(?s).*" + words + ".*"));
-          request(
-              call,
-              spec,
-              true,
-              setting ->
-                  hasRead.test(
-                      setting.topic().isEmpty()
-                          ? "log\\." + setting.name().replace(".ms", "")
-                          : setting.topic() + " " + setting.name()));
-          if (hasRead.test(MOVE_RISK)) {
-            agreeToMove(spec);
+          if (approval.isEmpty()) {
+            Summary summary = target.diff(spec).summary();
+            approval.append(summary.approval());
+            if (summary.risks().stream().anyMatch(risk -> risk.description().contains(MOVE_RISK))) {
+              agreeToMove(spec);
+            }
           }
-          walk.tell(
-              () ->
-                  walk.access.accept(
-                      principal ->
-                          hasRead.test(Pattern.quote(principal.replace("User:", "") + " (deny"))));
-          target.deployApproved(spec, summary.approval()).close();
+          request(call, spec, true);
+          target.deployApproved(spec, approval.toString()).close();
         });
   }
 
   Call update(Edit edit) {
     return new Call(
         "update: " + edit.text(),
-        Set.of(),
-        Set.of(),
         Way.METHOD,
         (call, target) ->
             simulation
@@ -238,8 +248,7 @@ final class WalkCalls {
                       request(
                           call,
                           next,
-                          call.risks().contains(Risk.Kind.IRREVERSIBLE) && upgrades(current, next),
-                          setting -> false);
+                          call.risks().contains(Risk.Kind.IRREVERSIBLE) && upgrades(current, next));
                       if (call.risks().contains(Risk.Kind.WEAKENS_SECURITY)) {
                         walk.tell(
                             () ->
@@ -278,13 +287,18 @@ final class WalkCalls {
   }
 
   /** Tells the judges that a call asks for a specification. */
-  void request(
-      Call call, ClusterSpec spec, boolean finalizes, Predicate<RecordJudge.Setting> isApproved) {
+  void request(Call call, ClusterSpec spec, boolean finalizes) {
+    boolean holds =
+        call.options().contains(Option.HOLD)
+            || (call.keepsHold()
+                && hasState()
+                && simulation.read(() -> walk.irreversible.isHeld(stored)));
     walk.tell(
         () -> {
-          walk.records.request(spec, isApproved);
+          walk.records.request(spec, call::undoes);
+          walk.access.accept(call::undoes);
           walk.irreversible.request(spec);
-          if (finalizes && !call.options().contains(Option.HOLD)) {
+          if (finalizes && !holds) {
             walk.irreversible.requestFinalization(spec);
           }
           if (spec.security().isEmpty()) {
@@ -342,6 +356,26 @@ final class WalkCalls {
     return run(call, caller);
   }
 
+  /** Runs a call, and sometimes repeats it after an interruption, as a Job does. */
+  void runJob(Call call, Dice dice) {
+    if (!run(call, dice) && dice.chance(60)) {
+      retry();
+    }
+  }
+
+  /** Repeats the last call with the same arguments, if it was interrupted. */
+  void retry() {
+    lastFailure
+        .filter(Failure::isInterrupted)
+        .ifPresent(
+            first -> {
+              walk.note("the same call again:");
+              if (!run(first.call()) && !first.isOvertaken()) {
+                walk.exitCodes.checkRetry(lastFailure.orElseThrow().message());
+              }
+            });
+  }
+
   /** Runs a call that nothing disturbs, and returns whether it has succeeded. */
   boolean run(Call call) {
     return run(call, new Caller(simulation));
@@ -360,9 +394,7 @@ final class WalkCalls {
                 call.work()
                     .accept(
                         call,
-                        configured(
-                            isDegraded ? target.readyWithin(SHORT_LIMIT) : target,
-                            call.isCommand() ? Set.of() : call.options())));
+                        configured(isDegraded ? target.readyWithin(SHORT_LIMIT) : target, call)));
     Deadline.never()
         .until(
             Duration.ofMillis(2),
@@ -394,14 +426,12 @@ final class WalkCalls {
             e ->
                 new Failure(
                     call,
-                    caller.isKilled() ? "fix: repeat the call" : String.valueOf(e.getMessage()),
-                    caller.isKilled(),
+                    caller.isKilled() ? "fix: repeat the call" : message(e),
+                    caller.isKilled() || isRetryable(e),
                     isOvertaken));
     stored =
-        DeployedSpec.read(
-                TargetContext.of(new Caller(simulation).options),
-                Layout.CLUSTER,
-                simulation.namespace)
+        new StateReader(TargetContext.of(new Caller(simulation).options))
+            .spec(new ClusterRef(Layout.CLUSTER, simulation.namespace))
             .orElse(stored);
     walk.tell(
         () -> {
@@ -416,6 +446,17 @@ final class WalkCalls {
           walk.irreversible.requestDeletion(this::isMoving);
         });
     return failure.isEmpty();
+  }
+
+  private static String message(RuntimeException failure) {
+    return (failure instanceof ProvisioningException known ? known.code() + ": " : "")
+        + failure.getMessage();
+  }
+
+  private static boolean isRetryable(RuntimeException failure) {
+    return failure instanceof ProvisioningException known
+        ? known.isRetryable()
+        : failure instanceof WalkCommands.Failed command && command.exitCode == 3;
   }
 
   /** Returns the failure of a call, and kills a call that still runs. */
@@ -436,15 +477,23 @@ final class WalkCalls {
     }
   }
 
-  private static KubernetesTarget configured(KubernetesTarget plain, Set<Option> options) {
-    KubernetesTarget target = plain;
-    for (Option option : options) {
+  private static KubernetesTarget configured(KubernetesTarget plain, Call call) {
+    if (call.isCommand()) {
+      return plain;
+    }
+    KubernetesTarget target =
+        call.undone().isEmpty()
+            ? plain
+            : plain.undoManualChanges(call.undone().toArray(String[]::new));
+    for (Option option : call.options()) {
       target =
           switch (option) {
             case HOLD -> target.holdBeforeFinalizing();
             case FORCE -> target.forceConflicts();
             case DELETE_EMPTIED_VOLUMES -> target.deleteEmptiedVolumes();
             case THROTTLE -> target.throttleReplication(DataSize.of("1Mi"));
+            case KEEP_HOLD -> target.keepHold();
+            case FINALIZE -> target;
           };
     }
     return target;

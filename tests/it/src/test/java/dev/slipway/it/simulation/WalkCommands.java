@@ -4,6 +4,7 @@ import dev.slipway.cli.CommandRun;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.it.simulation.WalkCalls.Call;
+import dev.slipway.it.simulation.WalkCalls.Option;
 import dev.slipway.it.simulation.WalkCalls.Way;
 import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Risk;
@@ -12,15 +13,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The calls of a walk that run the command {@code slipway}. It tells the judges what the arguments
- * ask for: the changes of the file, but no end of a change by hand or of a hold.
+ * ask for: the changes of the file, the end of the named manual changes, and the end of a hold only
+ * with {@code --finalize}.
  */
 final class WalkCommands {
+
+  static final String FOR_RISKS = "--approval-for-risks";
 
   private static final SpecJson JSON = SpecJson.create();
   private static final Pattern APPROVAL = Pattern.compile("(?m)^Approval: (\\S+)");
@@ -32,18 +35,21 @@ final class WalkCommands {
   WalkCommands(Walk walk) {
     this.walk = walk;
     this.simulation = walk.simulation;
-    this.exitCodes = new ExitCodeJudge(simulation);
+    this.exitCodes = walk.exitCodes;
   }
 
   /** An exit code that reports a failure, with the error that the command has printed. */
   static final class Failed extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
+    final int exitCode;
+
     Failed(CommandRun run) {
       super(
           "exit code "
               + run.exitCode()
               + run.err().replaceFirst("(?ms).*?(^error|^<stdin>|\\z)", ", $1"));
+      this.exitCode = run.exitCode();
     }
   }
 
@@ -55,7 +61,7 @@ final class WalkCommands {
   /** Returns an {@code apply} that accepts the risks of its call. */
   Call apply(Edit edit, boolean acceptsNotCompared) {
     ClusterSpec spec = edit.function().apply(walk.calls.stored());
-    return call(
+    return new Call(
         "slipway apply: " + edit.text() + (acceptsNotCompared ? ", even if not compared," : ""),
         Way.APPLY,
         (call, target) -> {
@@ -75,12 +81,24 @@ final class WalkCommands {
         });
   }
 
+  /** Returns an {@code apply} with the approval of another diff, which accepts no risk. */
+  Call applyOutdated(Edit edit) {
+    ClusterSpec spec = edit.function().apply(walk.calls.stored());
+    return new Call(
+        "slipway apply with an outdated " + FOR_RISKS + ": " + edit.text(),
+        Way.APPLY,
+        (call, target) -> {
+          request(call, spec, Set.of(), false);
+          apply(call, target, spec, List.of(FOR_RISKS, "0".repeat(20)));
+        });
+  }
+
   /** Returns a {@code diff}, and an {@code apply} with its approval. Only that is repeated. */
-  Call applyApproved(Edit edit) {
+  Call applyApproved(Edit edit, String flag) {
     ClusterSpec spec = edit.function().apply(walk.calls.stored());
     StringBuilder approval = new StringBuilder();
-    return call(
-        "slipway diff and apply --approval: " + edit.text(),
+    return new Call(
+        "slipway diff and apply " + flag + ": " + edit.text(),
         Way.APPLY,
         (call, target) -> {
           if (approval.isEmpty()) {
@@ -93,18 +111,18 @@ final class WalkCommands {
             }
           }
           request(call, spec, Set.of(Risk.Kind.values()), true);
-          apply(call, target, spec, List.of("--approval", approval.toString()));
+          apply(call, target, spec, List.of(flag, approval.toString()));
         });
   }
 
   Call diff(Edit edit) {
     ClusterSpec spec = edit.function().apply(walk.calls.stored());
-    return call(
+    return new Call(
         "slipway diff: " + edit.text(), Way.QUERY, (call, target) -> diff(call, target, spec));
   }
 
   Call status() {
-    return call(
+    return new Call(
         "slipway status",
         Way.QUERY,
         (call, target) -> {
@@ -116,24 +134,6 @@ final class WalkCommands {
         });
   }
 
-  /** Repeats the last call with the same arguments, if it was interrupted. */
-  void retry() {
-    walk.calls
-        .lastFailure()
-        .filter(failure -> failure.isKilled() || failure.message().startsWith("exit code 3"))
-        .ifPresent(
-            first -> {
-              walk.note("the same call again:");
-              if (!walk.calls.run(first.call()) && !first.isOvertaken()) {
-                exitCodes.checkRetry(walk.calls.lastFailure().orElseThrow().message());
-              }
-            });
-  }
-
-  private static Call call(String text, Way way, BiConsumer<Call, KubernetesTarget> work) {
-    return new Call(text, Set.of(), Set.of(), way, work);
-  }
-
   private static Optional<String> approval(CommandRun diff) {
     return APPROVAL.matcher(diff.out()).results().map(line -> line.group(1)).findFirst();
   }
@@ -141,14 +141,19 @@ final class WalkCommands {
   private void request(Call call, ClusterSpec spec, Set<Risk.Kind> accepted, boolean isApproved) {
     ClusterSpec stored = walk.calls.stored();
     boolean hasState = walk.calls.hasState();
-    boolean keepsHold = hasState && simulation.read(() -> walk.irreversible.isHeld(stored));
     if (accepted.contains(Risk.Kind.DELETES_DATA)
         && !spec.kafka().storage().equals(stored.kafka().storage())) {
       walk.calls.agreeToMove(spec);
     }
-    walk.calls.request(
-        call, spec, accepted.contains(Risk.Kind.IRREVERSIBLE) && !keepsHold, setting -> false);
-    walk.tell(() -> walk.access.restoreOnly(principal -> isApproved || !hasState));
+    walk.calls.request(call, spec, accepted.contains(Risk.Kind.IRREVERSIBLE));
+    walk.tell(
+        () ->
+            walk.access.restoreOnly(
+                principal ->
+                    isApproved
+                        || !hasState
+                        || (accepted.contains(Risk.Kind.WEAKENS_SECURITY)
+                            && call.undoes(principal))));
   }
 
   private CommandRun diff(Call call, KubernetesTarget target, ClusterSpec spec) {
@@ -169,7 +174,11 @@ final class WalkCommands {
       String verb, Call call, KubernetesTarget target, ClusterSpec spec, List<String> consent) {
     List<String> arguments = new ArrayList<>(List.of(verb, "-"));
     arguments.addAll(consent);
-    call.options().forEach(option -> arguments.add(option.flag));
+    call.options().stream()
+        .filter(option -> option != Option.KEEP_HOLD)
+        .filter(option -> option != Option.FINALIZE || !call.options().contains(Option.HOLD))
+        .forEach(option -> arguments.add(option.flag));
+    call.undone().forEach(name -> arguments.addAll(List.of("--undo-manual-changes", name)));
     CommandRun run = CommandRun.of(target, JSON.write(spec), arguments);
     if (simulation.callerOf(target).isKilled()) {
       // A process that is killed has no exit code of its own.

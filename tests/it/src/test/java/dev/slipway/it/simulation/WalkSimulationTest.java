@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Runs random walks, and shrinks those that fail. {@code "-Dwalk.seeds=17,200-299"} runs the walks
  * of these seeds in place of the usual ones. {@code "-Dwalk.shrink=0"} sets the seconds for which a
- * walk is shrunk. {@code "-Dwalk.command=true"} adds the steps of the command.
+ * walk is shrunk.
  */
 @Tag("api-server")
 class WalkSimulationTest {

@@ -23,19 +23,23 @@ final class AdmittedAdmin implements InvocationHandler {
 
   private final KafkaRequests kafka;
   private final KafkaAdmission admission;
-  private final ReadValues read = new ReadValues();
+  private final ReadValues read;
 
-  private AdmittedAdmin(KafkaRequests kafka, KafkaAdmission admission) {
+  private AdmittedAdmin(KafkaRequests kafka, KafkaAdmission admission, ReadValues read) {
     this.kafka = kafka;
+    this.read = read;
     this.admission = admission;
   }
 
+  /** Returns the client. If it has an admission already, this one replaces it. */
   static Admin of(KafkaRequests kafka, KafkaAdmission admission) {
+    AdmittedAdmin handler =
+        Proxy.isProxyClass(kafka.admin().getClass())
+                && Proxy.getInvocationHandler(kafka.admin()) instanceof AdmittedAdmin former
+            ? new AdmittedAdmin(former.kafka, admission, former.read)
+            : new AdmittedAdmin(kafka, admission, new ReadValues());
     return (Admin)
-        Proxy.newProxyInstance(
-            Admin.class.getClassLoader(),
-            new Class<?>[] {Admin.class},
-            new AdmittedAdmin(kafka, admission));
+        Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, handler);
   }
 
   @Override

@@ -70,13 +70,14 @@ public record DeletedTopicSettings(KubernetesAccess access) {
           // The controllers know none of these settings, so no topic gets another value.
           access
               .admission()
-              .whileUndoing(
+              .undoing(
                   Acceptance.changing(
                       delta ->
                           settings
                               .getOrDefault(delta.subject().name(), Set.of())
-                              .contains(delta.path())),
-                  () -> admin.resetTopicSettings(settings, RESPONSE));
+                              .contains(delta.path())))
+              .admin(admin)
+              .resetTopicSettings(settings, RESPONSE);
         }
       }
     } catch (IOException | KubernetesClientException e) {

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.access;
 
 import dev.slipway.core.internal.write.ExtendedAdmin;
+import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.probe.ClusterAdmin;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -28,7 +29,9 @@ final class SharedAdmin implements AutoCloseable {
         Proxy.newProxyInstance(
             ClusterAdmin.class.getClassLoader(),
             admin instanceof ExtendedAdmin
-                ? new Class<?>[] {ClusterAdmin.class, ExtendedAdmin.class}
+                ? new Class<?>[] {
+                  ClusterAdmin.class, ExtendedAdmin.class, KafkaAdmission.Client.class
+                }
                 : new Class<?>[] {ClusterAdmin.class},
             (view, method, arguments) -> {
               try {

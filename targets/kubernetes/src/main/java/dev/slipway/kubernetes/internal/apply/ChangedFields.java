@@ -26,7 +26,7 @@ import dev.slipway.kubernetes.internal.library.JsonTrees;
 import dev.slipway.kubernetes.internal.planning.ClusterMetadata;
 import dev.slipway.kubernetes.internal.planning.InitialMetadata;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.internal.state.StateVersion;
+import dev.slipway.kubernetes.internal.state.origin.StateVersion;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.apply;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.kubernetes.internal.observe.StorageClasses;
+import dev.slipway.kubernetes.internal.state.VolumeGoal;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Map;
  *
  * @param set the planned StatefulSet
  * @param claims the claims that are still to be replaced, by their nodes, in order
- * @param word the record of this move in the state
+ * @param goal the record of this move in the state
  * @param isBegun whether the state has that record, so that an earlier call has had the consent
  */
 public record VolumeMove(
@@ -20,7 +21,7 @@ public record VolumeMove(
     StatefulSet set,
     Map<NodePlan, PersistentVolumeClaim> claims,
     StorageClasses classes,
-    String word,
+    VolumeGoal goal,
     boolean isBegun) {
 
   /** Returns the template of the new claims. */

@@ -3,13 +3,13 @@ package dev.slipway.kubernetes.internal.apply;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodePlan;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
+import dev.slipway.kubernetes.internal.state.VolumeGoal;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -57,8 +57,8 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
    */
   public static VolumeMoves of(
       RenderedPlan rendered, ExistingObjects observed, Supplier<StorageClasses> classes) {
-    Set<String> recorded = read(AnnotationKey.MOVING_VOLUMES, rendered.plan(), observed);
-    Set<String> givenUp = read(AnnotationKey.GIVEN_UP_CLAIM, rendered.plan(), observed);
+    Set<VolumeGoal> recorded = read(StateField.MOVING_VOLUMES, rendered.plan(), observed);
+    Set<String> givenUp = read(StateField.GIVEN_UP_CLAIM, rendered.plan(), observed);
     List<VolumeMove> moves = new ArrayList<>();
     for (WorkloadPlan nodes : rendered.plan().workloads()) {
       StatefulSet set = rendered.set(nodes.role()).orElseThrow();
@@ -75,14 +75,12 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
 
   /** Checks whether the state records a move of a StatefulSet. */
   public static Predicate<StatefulSet> recorded(ClusterPlan plan, ExistingObjects observed) {
-    Set<String> words = read(AnnotationKey.MOVING_VOLUMES, plan, observed);
-    return set -> VolumeGoal.in(words, set.getMetadata().getName()).isPresent();
+    Set<VolumeGoal> goals = read(StateField.MOVING_VOLUMES, plan, observed);
+    return set -> VolumeGoal.in(goals, set.getMetadata().getName()).isPresent();
   }
 
-  private static Set<String> read(AnnotationKey key, ClusterPlan plan, ExistingObjects observed) {
-    return DeployedSpec.owner(plan.name(), observed.all(ConfigMap.class))
-        .map(key::of)
-        .orElse(Set.of());
+  private static <T> T read(StateField<T> field, ClusterPlan plan, ExistingObjects observed) {
+    return StateValues.of(observed.state(plan.name())).read(field);
   }
 
   /** Returns the storage so far; empty unless the nodes have exactly one volume, and keep it. */
@@ -188,8 +186,7 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
                   .thenComparing(this::ordinal))
           .forEach(claim -> moving.put(nodes.nodes().get(ordinal(claim)), claim));
       return Optional.of(
-          new VolumeMove(
-              nodes, set, moving, classes, goal.word(), begun.equals(Optional.of(goal))));
+          new VolumeMove(nodes, set, moving, classes, goal, begun.equals(Optional.of(goal))));
     }
 
     private boolean differs(PersistentVolumeClaim claim, VolumeGoal goal) {

@@ -42,6 +42,11 @@ public record ChangeRisk(
     return new ChangeRisk(code, arguments, List.copyOf(listed), deltas, changes);
   }
 
+  /** Returns a copy with only some of the changed values. */
+  public ChangeRisk of(List<Delta> some) {
+    return new ChangeRisk(code, arguments, names, List.copyOf(some), changes);
+  }
+
   public Risk.Kind kind() {
     return code.kind();
   }

@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import dev.slipway.kubernetes.internal.detail.Value;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.state.StoredApproval;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * @param restarts the pods that Slipway restarts at least once, also in later stages
  * @param approval the digest for {@code deployApproved}; empty if the call takes none
  * @param warnings the warnings about the specification, and about skipped topics and users
+ * @param consent the facts that decide which consent the changes need
  */
 public record ChangeSet(
     List<ChangeStep> steps,
@@ -41,8 +43,52 @@ public record ChangeSet(
     List<ChangeRisk> risks,
     List<NotCompared> notCompared,
     String approval,
-    List<Problem> warnings) {
+    List<Problem> warnings,
+    Consent consent) {
+
   public static final ChangeSet NONE = of(List.of());
+
+  /**
+   * The facts that decide which consent some changes need.
+   *
+   * @param unrequested the parts of the risks that the caller hasn't asked for
+   * @param kept the changes that are left out, since they would undo a change by hand
+   * @param approval what an approved deployment of these changes stores; empty if the call takes no
+   *     approval. It has digests if the changes continue such a deployment.
+   */
+  public record Consent(
+      List<ChangeRisk> unrequested, List<Delta> kept, Optional<StoredApproval> approval) {
+    static final Consent NONE = new Consent(List.of(), List.of(), Optional.empty());
+
+    /** Returns the approvals of an interrupted deployment that hold for the changes. */
+    public Set<String> begunApprovals() {
+      return approval.map(StoredApproval::digests).orElse(Set.of());
+    }
+  }
+
+  /** Creates a set whose caller has asked for all of its changes. */
+  public ChangeSet(
+      List<ChangeStep> steps,
+      OptionChanges options,
+      List<Delta> inKafka,
+      Set<ResourceRef> restarts,
+      List<ChangeRisk> risks,
+      List<NotCompared> notCompared,
+      String approval,
+      List<Problem> warnings) {
+    this(steps, options, inKafka, restarts, risks, notCompared, approval, warnings, Consent.NONE);
+  }
+
+  /** Returns a copy with other facts about its consent. */
+  public ChangeSet with(Consent other) {
+    return new ChangeSet(
+        steps, options, inKafka, restarts, risks, notCompared, approval, warnings, other);
+  }
+
+  /** Returns a copy with the changes that would undo the changes by hand that stay. */
+  public ChangeSet withKept(List<Delta> kept) {
+    return with(new Consent(consent.unrequested, kept, consent.approval));
+  }
 
   /** Creates a set that has only steps. */
   public static ChangeSet of(List<ChangeStep> steps) {
@@ -57,13 +103,15 @@ public record ChangeSet(
 
   /** Returns a copy with other warnings. */
   public ChangeSet withWarnings(List<Problem> others) {
-    return new ChangeSet(steps, options, inKafka, restarts, risks, notCompared, approval, others);
+    return new ChangeSet(
+        steps, options, inKafka, restarts, risks, notCompared, approval, others, consent);
   }
 
   /** Returns a copy that also names a part as not compared, if there is one. */
   public ChangeSet withNotCompared(Optional<NotCompared> part) {
     List<NotCompared> all = Stream.concat(notCompared.stream(), part.stream()).toList();
-    return new ChangeSet(steps, options, inKafka, restarts, risks, all, approval, warnings);
+    return new ChangeSet(
+        steps, options, inKafka, restarts, risks, all, approval, warnings, consent);
   }
 
   /** Checks whether there are no steps. */
@@ -116,7 +164,10 @@ public record ChangeSet(
             DetailedList.of(risks, ChangeRisk::toRisk, ChangeRisk::details),
             approval,
             notCompared.stream().map(NotCompared::toString).toList(),
-            values()),
+            values(),
+            consent.kept.stream().map(ChangeSet::value).toList(),
+            consent.unrequested.stream().map(ChangeRisk::toRisk).toList(),
+            !consent.begunApprovals().isEmpty()),
         warnings);
   }
 

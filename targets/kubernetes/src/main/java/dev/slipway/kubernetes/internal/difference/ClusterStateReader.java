@@ -10,7 +10,6 @@ import dev.slipway.kubernetes.internal.apply.UnusedVolumes;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -99,8 +98,7 @@ public final class ClusterStateReader {
         plan.name(),
         PodNames.namespaces(plan),
         Stream.concat(
-                Stream.of(plan.spec()),
-                DeployedSpec.of(plan.name(), observed, target.providers()).stream())
+                Stream.of(plan.spec()), observed.spec(plan.name(), target.providers()).stream())
             .toList());
   }
 }

@@ -16,7 +16,6 @@ import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
 import dev.slipway.kubernetes.internal.image.ImageRegistry;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
@@ -24,7 +23,6 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.setting.SettingChanges;
 import dev.slipway.kubernetes.internal.setting.TopicProtection;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -198,7 +196,7 @@ public record Difference(
 
   /** Checks whether the cluster has StatefulSets, pods or claims, but no state ConfigMap. */
   public boolean lacksState() {
-    return DeployedSpec.owner(rendered.plan().name(), observed.all(ConfigMap.class)).isEmpty()
+    return observed.state(rendered.plan().name()).isEmpty()
         && Stream.of(StatefulSet.class, Pod.class, PersistentVolumeClaim.class)
             .<HasMetadata>flatMap(observed::all)
             .anyMatch(object -> !object.isMarkedForDeletion());

@@ -9,10 +9,10 @@ import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.StoppedContainer;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.manifest.Labels;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -141,9 +141,8 @@ public final class OutdatedPods {
     NodeRole quorum = quorumRole(rendered);
     return rendered.isAloneWithoutVolume(quorum)
         && (!of(rendered, quorum, pods, observed).isEmpty()
-            || observed
-                .all(ConfigMap.class)
-                .anyMatch(owner -> !AnnotationKey.METADATA_LOST.of(owner).isEmpty()));
+            || StateValues.of(observed.state(rendered.plan().name()))
+                .read(StateField.METADATA_LOST));
   }
 
   /** Returns the term for a node with the metadata: a ZooKeeper server, or else a controller. */

@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.difference;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.WorkloadPlan;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.spi.ProviderSource;
@@ -29,7 +28,7 @@ public record Scaling(NodeLayout layout, int currentReplicas, int desiredReplica
   static Scaling of(RenderedPlan rendered, ExistingObjects observed, ProviderSource providers) {
     WorkloadPlan brokers = rendered.plan().workload(NodeRole.BROKER).orElseThrow();
     Stream<Integer> deployed =
-        DeployedSpec.of(rendered.plan().name(), observed, providers).stream()
+        observed.spec(rendered.plan().name(), providers).stream()
             .map(spec -> spec.kafka().brokers());
     return new Scaling(
         NodeLayout.of(rendered.plan().spec(), NodeRole.BROKER),

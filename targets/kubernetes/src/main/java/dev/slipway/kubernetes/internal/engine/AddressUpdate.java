@@ -3,7 +3,6 @@ package dev.slipway.kubernetes.internal.engine;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerEndpoints;
-import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -11,6 +10,7 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.Applier;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
@@ -20,18 +20,17 @@ import dev.slipway.kubernetes.internal.detail.Statement;
 import dev.slipway.kubernetes.internal.difference.ClusterStateReader;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.listener.ListenerChanges;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.review.StepRisks;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.internal.step.ListenerUpdater;
 import dev.slipway.kubernetes.internal.step.StateWriter;
+import dev.slipway.kubernetes.internal.write.Request;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -66,8 +65,8 @@ final class AddressUpdate {
   }
 
   private Optional<Difference> read() {
-    return DeployedSpec.read(
-            target, access.plan().name(), PodNames.namespace(access.plan(), NodeRole.BROKER))
+    return new StateReader(target)
+        .spec(target.cluster())
         .map(spec -> new DeploymentPlanner(spec, target).next().rendered())
         .map(AddressUpdate::withoutNamespaces)
         .map(new ClusterStateReader(target, requests, applier)::read)
@@ -92,28 +91,40 @@ final class AddressUpdate {
 
   /** Updates the addresses, and takes the Lease if files have to change. */
   void follow() {
-    read().ifPresent(this::follow);
+    read().filter(this::requiresWrite).ifPresent(this::followUnderLease);
   }
 
-  private void follow(Difference difference) {
-    RenderedPlan wanted = difference.rendered();
+  private void followUnderLease(Difference found) {
+    Request request =
+        target
+            .request(found.rendered().state().digest())
+            .withSteps(changesOf(found).steps().stream().map(ChangeStep::title).toList());
+    Call.withPlan(
+        target,
+        request,
+        tracker,
+        (call, plan) -> {
+          AddressUpdate locked = new AddressUpdate(call, access, requests, tracker);
+          locked.read().filter(locked::requiresWrite).ifPresent(locked::write);
+          return true;
+        });
+  }
+
+  /**
+   * Checks whether addresses, and nothing else, have to change. Otherwise it reports the reason.
+   */
+  private boolean requiresWrite(Difference difference) {
+    ClusterPlan wanted = difference.rendered().plan();
     ChangeSet changes = changesOf(difference);
-    if (wanted.plan().awaitsAddresses()) {
+    if (wanted.awaitsAddresses()) {
       tracker.report("follow", ChangeReason.ADDRESS_MISSING.of().toString());
-    } else if (changes.isEmpty() && areAdvertised(wanted.plan())) {
-      return;
-    } else if (!changes.isEmpty() && !areOnlyListeners(changes, difference)) {
-      tracker.report("follow", whyNot(wanted.plan()).toString());
-    } else {
-      try (ClusterLease lease = target.lease(wanted.plan(), ClusterDeployer.purpose(wanted))) {
-        lease.keep(changes.steps().stream().map(ChangeStep::title).toList());
-        if (!lease.awaitOthers(tracker) && lease.take(tracker)) {
-          write(difference);
-          return;
-        }
-      }
-      follow();
+      return false;
     }
+    if (!changes.isEmpty() && !areOnlyListeners(changes, difference)) {
+      tracker.report("follow", whyNot(wanted).toString());
+      return false;
+    }
+    return !changes.isEmpty() || !areAdvertised(wanted);
   }
 
   /** Checks that brokers use the addresses in their files. They don't after a failed attempt. */
@@ -128,7 +139,10 @@ final class AddressUpdate {
         difference.rendered().plan(),
         reached ->
             advertising.update(
-                reached, () -> new StateWriter(target, applier, tracker).applyObjects(difference)));
+                reached,
+                () ->
+                    new StateWriter(target, applier, tracker)
+                        .applyObjects(difference, Optional.empty())));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
@@ -9,26 +10,32 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.NotCompared;
+import dev.slipway.kubernetes.internal.consent.StoredApprovals;
 import dev.slipway.kubernetes.internal.review.Review;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.write.Effect;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The checks that changes pass before the first one is made. */
 final class Approvals {
-  /** The risks that an update takes only if its caller accepts them. */
-  static final Set<Risk.Kind> REFUSED =
-      Set.of(Risk.Kind.DELETES_DATA, Risk.Kind.IRREVERSIBLE, Risk.Kind.UNDOES_PATCH);
 
   private Approvals() {}
 
-  /** Refuses another approval. The message lacks the valid one, which only a review may yield. */
+  /**
+   * Refuses an approval that is neither that of these changes, nor that of the call that has begun
+   * them. The message lacks the valid one, which only a review may yield.
+   */
   static void requireSame(String cluster, String approved, ChangeSet now) {
     // The deployment may compare more than the approved diff has, but not less.
-    if (!now.approval().equals(approved) && !(now.approval() + Review.PARTIAL).equals(approved)) {
+    if (!now.approval().equals(approved)
+        && !(now.approval() + Review.PARTIAL).equals(approved)
+        && !now.consent().begunApprovals().contains(approved)) {
       throw new ApplyException(
           FailureCode.NOT_APPROVED,
           "Cluster '"
@@ -43,13 +50,18 @@ final class Approvals {
     }
   }
 
-  static void requireAccepted(String cluster, Set<Risk.Kind> accepted, ChangeSet changes) {
-    if (!accepted.contains(Risk.Kind.DELETES_DATA)) {
+  /**
+   * Refuses the risks of an update that nobody has accepted. An accepted kind covers only what the
+   * specification changes against the last finished change, and what the caller has named.
+   *
+   * @param pending the unfinished updates, with what their callers have accepted
+   */
+  static void requireAccepted(UpdateRequest request, ChangeSet changes, PendingUpdate pending) {
+    String prefix = ClusterRef.of(request.next()).prefix();
+    if (!request.accepted().contains(Risk.Kind.DELETES_DATA)) {
       Findings.requireNone(
           FailureCode.TIMED_OUT,
-          "Cluster '"
-              + cluster
-              + "': the risks of the update are unknown, since ready brokers don't respond",
+          prefix + "the risks of the update are unknown, since ready brokers don't respond",
           changes.notCompared().stream()
               .filter(
                   part ->
@@ -58,49 +70,66 @@ final class Approvals {
               .toList(),
           "repeat the call when the brokers respond. If you accept that the update may delete records, pass Risk.Kind.DELETES_DATA to update(...)");
     }
-    List<ChangeRisk> risks =
-        changes.risks().stream()
-            .filter(risk -> REFUSED.contains(risk.kind()) && !accepted.contains(risk.kind()))
-            .toList();
+    PendingUpdate earlier = pending.without(request.changed());
+    List<ChangeRisk> refused =
+        open(
+            changes.risks(),
+            earlier,
+            kind -> request.accepted().contains(kind),
+            delta -> isOwn(delta, request, earlier));
     Findings.requireNoneNamingAll(
         FailureCode.NOT_APPROVED,
-        "Cluster '" + cluster + "': the update has risks that were not accepted",
-        risks,
-        "if you accept these consequences, pass "
-            + risks.stream()
+        prefix + "the update has risks that were not accepted",
+        refused,
+        (refused.stream().anyMatch(risk -> risk.code() == RiskCode.RESTORED_ACLS)
+                ? "to keep a lock-out, let the function remove these permissions. Otherwise, if"
+                : "if")
+            + " you accept these consequences, pass "
+            + refused.stream()
                 .map(risk -> "Risk.Kind." + risk.kind())
                 .distinct()
                 .collect(Collectors.joining(" and "))
             + " to update(...)");
+    Findings.requireNoneNamingAll(
+        FailureCode.NOT_APPROVED,
+        prefix
+            + "the accepted risks cover what the function changes, but the update would also undo changes by hand",
+        open(changes.consent().unrequested(), earlier, kind -> false, delta -> false),
+        "let the function set the values that the cluster has. If you accept these consequences, name the topics and users with undoManualChanges(...) of the target");
+  }
+
+  /** Returns the parts of some risks that need an acceptance, and have none. */
+  private static List<ChangeRisk> open(
+      List<ChangeRisk> risks,
+      PendingUpdate earlier,
+      Predicate<Risk.Kind> isAccepted,
+      Predicate<Delta> isOwn) {
+    List<ChangeRisk> parts = new ArrayList<>();
+    for (ChangeRisk risk : risks) {
+      boolean hasKind = isAccepted.test(risk.kind());
+      List<Delta> others =
+          risk.deltas().stream()
+              .filter(
+                  delta ->
+                      !(hasKind && isOwn.test(delta))
+                          && !earlier.covers(
+                              delta, new Effect.Value(delta, Set.of(risk.code())).deletesRecords()))
+              .toList();
+      if ((StoredApprovals.STOPPING.contains(risk.kind()) || risk.code() == RiskCode.RESTORED_ACLS)
+          && (risk.deltas().isEmpty() ? !hasKind : !others.isEmpty())) {
+        parts.add(risk.of(others));
+      }
+    }
+    return parts;
   }
 
   /**
-   * Refuses to let a risk that is accepted for the function's own change also cover the undoing of
-   * a change by hand.
-   *
-   * @param isUnfinished whether the cluster may still lack stored values, which then look changed
-   *     by hand
+   * Checks that a change isn't that of a topic which only the update of another caller has edited.
    */
-  static void requireOnlyOwn(UpdateRequest request, ChangeSet changes, boolean isUnfinished) {
-    if (isUnfinished) {
-      return;
-    }
-    Set<Risk.Kind> own = new HashSet<>();
-    List<ChangeRisk> others = new ArrayList<>();
-    for (ChangeRisk risk : changes.risks()) {
-      List<Delta> byHand = risk.deltas().stream().filter(request::leavesUnchanged).toList();
-      if (byHand.isEmpty() || byHand.size() < risk.deltas().size()) {
-        own.add(risk.kind());
-      }
-      if (!byHand.isEmpty() && REFUSED.contains(risk.kind())) {
-        others.add(ChangeRisk.ofDeltas(risk.code(), byHand));
-      }
-    }
-    Findings.requireNoneNamingAll(
-        FailureCode.NOT_APPROVED,
-        ClusterRef.of(request.next()).prefix()
-            + "the accepted risks cover what the function changes, but the update would also undo changes by hand",
-        others.stream().filter(risk -> own.contains(risk.kind())).toList(),
-        "let the function set the values that the cluster has. If you accept these consequences, first review diff(...) of the stored specification and call deployApproved(...) instead");
+  private static boolean isOwn(Delta delta, UpdateRequest request, PendingUpdate earlier) {
+    return request.mayRepeatAny()
+        || !(delta.subject() instanceof Subject.Topic topic)
+        || request.edited().topics().contains(topic.name())
+        || !earlier.entities().topics().contains(topic.name());
   }
 }

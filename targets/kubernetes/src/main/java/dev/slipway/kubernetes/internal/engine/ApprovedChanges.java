@@ -9,6 +9,7 @@ import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;
 import dev.slipway.kubernetes.internal.change.NotCompared;
+import dev.slipway.kubernetes.internal.consent.StoredApprovals;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskContext;
@@ -22,6 +23,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +32,7 @@ final class ApprovedChanges implements Acceptance {
 
   private final ChangeSet changes;
   private final Set<Risk.Kind> acceptedRisks;
+  private final Predicate<Delta> isRequested;
   private final Context context;
   private final Acceptance values;
   private final Set<Subject> createdTopics;
@@ -58,10 +61,17 @@ final class ApprovedChanges implements Acceptance {
    * Creates the acceptance.
    *
    * @param acceptedRisks the risks that the caller also accepts for parts that weren't compared
+   * @param isRequested checks for a change that the caller has asked for. In such parts, the
+   *     accepted risks cover no other change.
    */
-  ApprovedChanges(ChangeSet changes, Set<Risk.Kind> acceptedRisks, Context context) {
+  ApprovedChanges(
+      ChangeSet changes,
+      Set<Risk.Kind> acceptedRisks,
+      Predicate<Delta> isRequested,
+      Context context) {
     this.changes = changes;
     this.acceptedRisks = acceptedRisks;
+    this.isRequested = isRequested;
     this.context = context;
     Map<RiskCode, List<Delta>> causes = new EnumMap<>(RiskCode.class);
     changes
@@ -117,11 +127,14 @@ final class ApprovedChanges implements Acceptance {
     Set<NotCompared.Obstacle> obstacles = obstacles(value.delta());
     return !obstacles.isEmpty()
         // No diff can list these deletions before the change of the protocols is complete.
-        && (!value.deletesAccess() || obstacles.contains(NotCompared.Obstacle.UNFINISHED_SECURITY))
+        && (!value.deletesAccess()
+            || obstacles.contains(NotCompared.Obstacle.UNFINISHED_SECURITY)
+            // The specification is stored by now, so only Kafka shows what its change deletes.
+            || (!changes.consent().begunApprovals().isEmpty() && isRequested.test(value.delta())))
         && value.risks().stream()
             .map(RiskCode::kind)
-            .filter(Approvals.REFUSED::contains)
-            .allMatch(acceptedRisks::contains);
+            .filter(StoredApprovals.STOPPING::contains)
+            .allMatch(kind -> acceptedRisks.contains(kind) && isRequested.test(value.delta()));
   }
 
   /** Returns the reasons why the part with a value wasn't compared. */

@@ -11,19 +11,25 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.Locked;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
-import dev.slipway.kubernetes.internal.observe.StoredState;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.planning.LastStage;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.SkippedEntities;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.Entities;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.state.RolloutScope;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.Unfinished;
 import dev.slipway.kubernetes.internal.step.DeployContext;
+import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,20 +44,28 @@ import java.util.function.UnaryOperator;
  * the reading to the end, so that no change of another caller is lost.
  */
 public final class ClusterUpdate {
+  private final Call call;
+  private final Locked locked;
   private final TargetContext target;
-  private final ClusterLease lease;
-  private final StoredState stored;
+  private final ClusterState state;
+  private final StateReader reader;
+  private final ClusterSpec stored;
+  private final PendingUpdate pending;
   private final Turn turn;
 
   /** The specification that was requested last. */
   private final ClusterSpec current;
 
-  private ClusterUpdate(TargetContext target, ClusterLease lease, StoredState stored) {
-    this.target = target;
-    this.lease = lease;
-    this.stored = stored;
+  private ClusterUpdate(Call call, Locked locked) {
+    this.call = call;
+    this.locked = locked;
+    this.target = locked.target().comparing(locked.request());
+    this.state = locked.state().orElseThrow(target.cluster()::notFound);
+    this.reader = new StateReader(target);
+    this.stored = reader.spec(state);
+    this.pending = state.read(StateField.PENDING);
     this.turn = new Turn(Stopwatch.start(), target.options().limit().duration());
-    this.current = LastStage.of(stored.object(), stored.spec());
+    this.current = LastStage.of(state, stored);
   }
 
   /** Runs an update, and returns its changes. */
@@ -70,10 +84,15 @@ public final class ClusterUpdate {
     return runUnderLease(
         call.reportedAs("Update").target(),
         update -> {
-          UpdateRequest request = UpdateRequest.of(update.current, origin, accepted);
+          UpdateRequest request =
+              UpdateRequest.of(
+                  update.current, origin, accepted, update.target.options().transition().undone());
           // An earlier result is outdated if the request has work left.
           ChangeSet changes =
-              call.update(request, update.isComplete(request), () -> update.run(request));
+              call.update(
+                  request,
+                  update.isComplete(request),
+                  () -> update.run(request).withKept(update.target.skipped().kept()));
           return changes.withWarnings(HeldUpgrade.after(changes.warnings(), call.target()));
         });
   }
@@ -93,39 +112,32 @@ public final class ClusterUpdate {
   private static <T> T runUnderLease(TargetContext target, Function<ClusterUpdate, T> work) {
     ProgressTracker tracker = target.begin();
     try (UpdateQueue queue = new UpdateQueue(target, tracker);
-        ClusterLease lease = target.lease(target.cluster(), ClusterLease.UPDATE)) {
+        Call call = Call.open(target, target.request(Call.UPDATE).withSteps(Call.UPDATE_STEPS))) {
       queue.awaitTurn();
-      lease.keep(ClusterLease.UPDATE_STEPS);
-      StoredState stored =
-          RetryLoop.of(
-              tracker,
-              () -> {
-                take(lease, target, tracker);
-                return StoredState.read(target);
-              });
+      ClusterUpdate update =
+          RetryLoop.of(tracker, () -> new ClusterUpdate(call, lock(call, target, tracker)));
       queue.leave();
-      return work.apply(new ClusterUpdate(target, lease, stored));
+      return work.apply(update);
     }
   }
 
-  private static void take(ClusterLease lease, TargetContext target, ProgressTracker tracker) {
+  private static Locked lock(Call call, TargetContext target, ProgressTracker tracker) {
     try {
-      lease.takeInTurn(tracker);
+      return call.lock(tracker);
     } catch (ApplyException e) {
       throw e.code() == FailureCode.NOT_FOUND ? target.cluster().notFound() : e;
     }
   }
 
   private boolean isComplete(UpdateRequest request) {
-    return request.isUnchanged() && continued(request).isEmpty() && !repeatsRollout(request);
+    return request.isUnchanged()
+        && request.continues(pending).isEmpty()
+        && !repeatsRollout(request);
   }
 
-  private PendingUpdate pending() {
-    return PendingUpdate.of(AnnotationKey.PENDING.of(stored.object()));
-  }
-
-  private Entities continued(UpdateRequest request) {
-    return pending().continuedBy(request);
+  /** Returns the update that has left nodes unfinished, if there is one. */
+  private Optional<Unfinished> begunUpdate() {
+    return state.read(StateField.UNFINISHED).filter(Unfinished::isUpdate);
   }
 
   /**
@@ -134,48 +146,45 @@ public final class ClusterUpdate {
    */
   private boolean repeatsRollout(UpdateRequest request) {
     return request.isUnchanged()
-        && DeploymentMarker.hasUnfinishedUpdate(stored.object())
-        && RolloutScope.of(AnnotationKey.UNFINISHED.of(stored.object()))
-            .map(request::mayRepeat)
-            .orElse(true);
+        && begunUpdate()
+            .filter(begun -> begun.scope().map(request::mayRepeat).orElse(true))
+            .isPresent();
   }
 
   /** Returns the context for a change. It holds unless the caller has asked for a finalization. */
   private TargetContext contextFor(ClusterSpec next) {
-    Set<String> marker =
-        DeploymentMarker.hasUnfinishedUpdate(stored.object())
-            ? AnnotationKey.UNFINISHED.of(stored.object())
-            : Set.of();
-    return !Finalization.isRequested(stored.spec(), current, next, marker)
-        ? target.with(
-            target.options().with(target.options().transition().holdingBeforeFinalizing()))
-        : target;
+    return Finalization.isRequested(stored, current, next, begunUpdate())
+        ? HeldUpgrade.keeping(target, Optional.of(state))
+        : HeldUpgrade.holding(target);
   }
 
   private ChangeSet run(UpdateRequest request) {
     if (isComplete(request)) {
-      target.skipped().addAll(pending().warnings(), target.begin());
-      target.skipped().addAll(SkippedEntities.ofNodes(stored.object()), target.begin());
+      target.skipped().addAll(SkippedEntities.of(pending), target.begin());
+      target.skipped().addAll(SkippedEntities.ofNodes(state), target.begin());
+      ManualChanges.warnOfUnknownNames(
+          target, target.begin(), () -> reader.plan(state, stored), user -> false);
       return ChangeSet.NONE.withWarnings(target.skipped().after(List.of()));
     }
     Supplier<ChangeSet> work =
         () ->
-            repeatsRollout(request) || !Entities.otherDifferences(current, request.next()).isEmpty()
+            repeatsRollout(request) || request.changesNodes()
                 ? rollOut(request)
-                : changeEntities(request, continued(request)).orElseGet(() -> rollOut(request));
-    return request.isUnchanged() ? RepeatedChange.run(target, lease, turn, work) : work.get();
+                : changeEntities(request, request.continues(pending))
+                    .orElseGet(() -> rollOut(request));
+    return request.isUnchanged() ? RepeatedChange.run(locked, turn, work) : work.get();
   }
 
   private Optional<ChangeSet> changeEntities(UpdateRequest request, Entities continued) {
     try (RequestExecutor requests = new RequestExecutor()) {
       return new EntityUpdate(
               DeployContext.of(request.next(), target, requests),
+              locked,
               stored,
-              lease,
               turn,
               request,
               continued)
-          .run();
+          .run(() -> reader.plan(state, stored));
     }
   }
 
@@ -184,32 +193,38 @@ public final class ClusterUpdate {
     AtomicReference<ChangeSet> made = new AtomicReference<>(ChangeSet.NONE);
     try (RequestExecutor requests = new RequestExecutor()) {
       DeployContext context = DeployContext.of(next, contextFor(next), requests);
-      ClusterPlan deployed = stored.plan();
+      ClusterPlan deployed = reader.plan(state, stored);
       // Topics and users depend on no fact.
       ClusterPlan planned = Planner.adopt(next, KubernetesFacts.builder().build());
       Optional<RolloutScope> scope =
-          RolloutScope.of(request, continued(request), stored.object(), deployed, planned);
+          RolloutScopes.of(request, request.continues(pending), state, deployed, planned);
       scope.ifPresent(
-          some -> {
-            target.admission().limitTo(some.toUpdateScope(stored.object(), deployed, planned));
-            target
-                .skipped()
-                .addAll(pending().without(some.changed()).warnings(), context.tracker());
-          });
+          some ->
+              target
+                  .skipped()
+                  .addAll(SkippedEntities.of(pending.without(some.changed())), context.tracker()));
+      locked.recordSteps(List.of());
       ClusterDeployer.update(
           context,
-          lease,
-          changes -> {
-            turn.endComparison();
-            Approvals.requireAccepted(next.name(), request.accepted(), changes);
-            Approvals.requireOnlyOwn(
-                request, changes, DeploymentAnnotations.isUnfinished(stored.object()));
-            LockOuts.requireKept(request, deployed, planned, changes);
-            made.set(changes);
-          },
-          request.accepted(),
-          DeploymentMarker.ofUpdate(context, scope, request.isUnchanged()),
-          LockOuts.affected(request, planned));
+          call,
+          new Caller(
+              locked
+                  .request()
+                  .limitedTo(
+                      scope
+                          .map(some -> RolloutScopes.toUpdateScope(some, state, deployed, planned))
+                          .orElse(UpdateScope.ALL)),
+              request.undone(),
+              Optional.empty(),
+              Optional.of(
+                  new Caller.Update(
+                      request,
+                      scope,
+                      changes -> {
+                        turn.endComparison();
+                        Approvals.requireAccepted(request, changes, pending);
+                        made.set(changes);
+                      }))));
     }
     ChangeSet changes = Objects.requireNonNull(made.get());
     // Some values are found to stay only when the brokers are ready.
@@ -218,15 +233,16 @@ public final class ClusterUpdate {
   }
 
   private Set<String> delete(TopicDeletion deletion, UpdateRequest request) {
-    Entities continued = pending().entities().among(new Entities(deletion.topics(), Set.of()));
+    Entities continued = pending.entities().among(new Entities(deletion.topics(), Set.of()));
     if (!request.isUnchanged() || !continued.isEmpty()) {
       // No listener depends on topics.
       ChangeSet unused = changeEntities(request, continued).orElseThrow();
     }
-    lease.recordSteps(List.of("delete topics"));
-    try (KubernetesAccess access = new KubernetesAccess(target, stored.plan());
+    locked.recordSteps(List.of("delete topics"));
+    try (KubernetesAccess access =
+            new KubernetesAccess(
+                locked.target(deletion.limit(locked.request())), reader.plan(state, stored));
         ClusterAdmin admin = access.admin()) {
-      deletion.limit(target.admission());
       admin.deleteTopics(deletion.topics());
     }
     ProgressTracker tracker = target.begin();

@@ -1,7 +1,5 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.model.MigrationSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.plan.QuorumPlan;
@@ -9,23 +7,22 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.PlaintextProber;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.Locked;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.engine.DeletionPlan.Removal;
 import dev.slipway.kubernetes.internal.observe.ContributedObjects;
-import dev.slipway.kubernetes.internal.observe.DeployedPlan;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
-import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.observe.NamespaceContents;
 import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.preflight.MissingStateCheck;
 import dev.slipway.kubernetes.internal.session.ApiServerError;
 import dev.slipway.kubernetes.internal.session.ClusterClaims;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -37,6 +34,7 @@ import dev.slipway.kubernetes.internal.step.ListenerUpdater;
 import dev.slipway.kubernetes.internal.testrun.TestNamespaces;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -48,7 +46,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -81,10 +78,15 @@ public final class Deletion {
   private final boolean volumes;
 
   public Deletion(TargetContext target, ClusterPlan plan, boolean volumes) {
+    this(target, plan, volumes, target.begin());
+  }
+
+  private Deletion(
+      TargetContext target, ClusterPlan plan, boolean volumes, ProgressTracker tracker) {
     this.target = target;
     this.client = target.client();
     this.writer = target.writer();
-    this.tracker = target.begin();
+    this.tracker = tracker;
     this.plan = plan;
     this.volumes = volumes;
   }
@@ -134,60 +136,65 @@ public final class Deletion {
   }
 
   private ChangeSet attempt(RequestExecutor requests) {
-    try (ClusterLease lease = target.lease(plan, PURPOSE)) {
-      take(lease);
-      return delete(requests, lease);
+    try (Call call = Call.open(target, target.request(PURPOSE))) {
+      Locked locked =
+          call.lockUnlessDeleted(
+              tracker, () -> isBeingDeleted(PodNames.namespace(plan, NodeRole.BROKER)));
+      return new Deletion(target, storedPlan(locked), volumes, tracker).delete(requests, locked);
     }
   }
 
   /**
-   * Takes the Lease. If its namespace is missing or being deleted, the deletion continues without
-   * it, since no deployment can run there.
+   * Returns the plan under the Lease. A cluster with a missing or damaged state can be deleted too.
    */
-  private void take(ClusterLease lease) {
+  private ClusterPlan storedPlan(Locked locked) {
     try {
-      lease.takeInTurn(tracker);
-      // An interrupted deletion may have deleted the namespace, and with it the Lease.
-      target
-          .admission()
-          .waiveLeaseIf(() -> isBeingDeleted(PodNames.namespace(plan, NodeRole.BROKER)));
-    } catch (ApplyException e) {
-      if (!(e.getCause() instanceof KubernetesClientException refusal
-          && (refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-              || ApiServerError.isTerminating(refusal)))) {
+      return locked.plan();
+    } catch (ProvisioningException e) {
+      if (e.isRetryable()) {
         throw e;
       }
-      target.admission().waiveLeaseIf(() -> true);
+      return plan;
     }
   }
 
-  private ChangeSet delete(RequestExecutor requests, ClusterLease lease) {
+  /** Returns the deletion that may delete what a plan lists. */
+  private Deletion admitted(DeletionPlan listed, Locked locked) {
+    Request request =
+        locked
+            .request()
+            .including(plan)
+            .accepting(listed.acceptance().or(Acceptance.deleting(this::isGivenUp)));
+    return new Deletion(
+        locked.target(
+            volumes
+                ? request
+                : request.with(ManualChanges.ofDeletion(target, tracker, plan, listed.observed()))),
+        plan,
+        volumes,
+        tracker);
+  }
+
+  private ChangeSet delete(RequestExecutor requests, Locked locked) {
     DeletionPlan running = observe(requests);
-    Optional<ClusterSpec> stored =
-        DeployedSpec.of(plan.name(), running.observed(), target.providers());
-    running.requirePossible(stored);
-    if (plan.controllers().isEmpty() && stored.flatMap(MigrationSpec::controllersOf).isPresent()) {
-      // A migration has added controllers since this plan was deployed.
-      return new Deletion(
-              target,
-              DeployedPlan.of(
-                      plan.name(),
-                      running.observed(),
-                      target.providers(),
-                      new FactsReader(target)::readDeployed)
-                  .orElseThrow(),
-              volumes)
-          .delete(requests, lease);
-    }
-    ChangeSet changes = running.changes();
+    running.requirePossible(running.observed().spec(plan.name(), target.providers()));
     requireKeptVolumes(running);
-    target.admission().accept(running.acceptance().or(Acceptance.deleting(this::isGivenUp)));
+    ChangeSet changes = running.changes();
+    admitted(running, locked).stopNodes(running, changes, requests, locked);
+    // Pods that were being created meanwhile may have got volumes.
+    DeletionPlan left = observe(requests);
+    admitted(left, locked).removeObjects(left, locked);
+    return changes;
+  }
+
+  private void stopNodes(
+      DeletionPlan running, ChangeSet changes, RequestExecutor requests, Locked locked) {
     ListenerUpdater advertising = new ListenerUpdater(target, requests, tracker);
     if ((!volumes || plan.quorum() instanceof QuorumPlan.Existing) && running.hasQuorum()) {
       advertising.unthrottle(plan);
     }
     if (!volumes) {
-      CallerRequest.ofDeletion(target, tracker, plan, running.observed());
+
       KeptVolumes.record(writer, plan, running.observed());
     }
     if (running.keepsServedRecords()) {
@@ -198,13 +205,13 @@ public final class Deletion {
     }
     Optional<ChangeStep> monitoring = running.stopMonitoring();
     if (monitoring.isPresent()) {
-      begin(monitoring.get(), changes.steps(), lease);
+      begin(monitoring.get(), changes.steps(), locked);
       deleteMonitoring(running.monitoringWorkloads());
     }
     for (WorkloadPlan workload : plan.inOrderOfEnding()) {
       Optional<ChangeStep> stop = running.stop(workload);
       if (stop.isPresent()) {
-        begin(stop.get(), changes.steps(), lease);
+        begin(stop.get(), changes.steps(), locked);
         List<Pod> pods = running.pods(workload);
         running
             .gracePeriod(workload)
@@ -214,13 +221,13 @@ public final class Deletion {
         end(workload);
       }
     }
-    // Pods that were being created meanwhile may have got volumes.
-    DeletionPlan left = observe(requests);
-    target.admission().accept(left.acceptance().or(Acceptance.deleting(this::isGivenUp)));
+  }
+
+  private void removeObjects(DeletionPlan left, Locked locked) {
     List<ChangeStep> removals = left.removals().stream().map(Removal::step).toList();
     List<HasMetadata> owners = new ArrayList<>();
     for (Removal removal : left.removals()) {
-      begin(removal.step(), removals, lease);
+      begin(removal.step(), removals, locked);
       for (HasMetadata object : removal.objects()) {
         if (left.isOwner(object)) {
           owners.add(object);
@@ -235,7 +242,6 @@ public final class Deletion {
     left.keepNamespaces()
         .ifPresent(
             step -> step.changes().forEach(kept -> tracker.report("delete", kept.toString())));
-    return changes;
   }
 
   /** Checks for a claim that is being deleted already, and that this deletion would delete too. */
@@ -292,9 +298,9 @@ public final class Deletion {
             .filter(namespace -> Ownership.isOf(plan.name(), namespace));
   }
 
-  private void begin(ChangeStep step, List<ChangeStep> steps, ClusterLease lease) {
+  private void begin(ChangeStep step, List<ChangeStep> steps, Locked locked) {
     List<ChangeStep> left = steps.subList(steps.indexOf(step), steps.size());
-    lease.recordSteps(left.stream().map(ChangeStep::title).toList());
+    locked.recordSteps(left.stream().map(ChangeStep::title).toList());
     tracker.beginStep(step.kind());
     tracker.report("delete", step.title());
   }

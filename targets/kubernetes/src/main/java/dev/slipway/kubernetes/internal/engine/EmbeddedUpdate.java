@@ -7,20 +7,22 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.core.problem.Problem;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
+import dev.slipway.kubernetes.internal.consent.RequestedChanges;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Failures;
+import dev.slipway.kubernetes.internal.state.Entities;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.internal.write.HandChanges;
-import dev.slipway.kubernetes.internal.write.RequestedValues;
-import dev.slipway.kubernetes.internal.write.SpecifiedValues;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,14 +39,20 @@ public final class EmbeddedUpdate {
 
   private final UpdatableCluster cluster;
   private final ClusterPlan deployed;
-  private final WriteAdmission admission;
+  private final Request base;
 
   private EmbeddedUpdate(UpdatableCluster cluster, ClusterPlan deployed) {
     this.cluster = cluster;
     this.deployed = deployed;
-    this.admission = new WriteAdmission(deployed.name(), deployed.spec().namespaces().kafka());
-    // The monitor of the cluster takes the place of the Lease.
-    admission.hold(() -> {});
+    this.base = Request.of(deployed.name(), deployed.spec().namespaces().kafka(), "an update");
+  }
+
+  /**
+   * Returns the admission of a request. The monitor of the cluster takes the place of the Lease.
+   */
+  private WriteAdmission admission(Request request) {
+    return WriteAdmission.withoutLease(request.cluster(), request.namespace())
+        .under(() -> {}, request);
   }
 
   /** Runs an update, and returns its changes. */
@@ -67,8 +75,7 @@ public final class EmbeddedUpdate {
         named,
         update -> {
           ChangeSet changes = update.run(deletion.of(update.deployed.spec()));
-          try (ClusterAdmin admin = update.admin()) {
-            deletion.limit(update.admission);
+          try (ClusterAdmin admin = update.admin(deletion.limit(update.base))) {
             admin.deleteTopics(topics);
           }
           return changes;
@@ -107,8 +114,8 @@ public final class EmbeddedUpdate {
         });
   }
 
-  private ClusterAdmin admin() {
-    return admission.admin(cluster.admin(), cluster.limit());
+  private ClusterAdmin admin(Request request) {
+    return admission(request).admin(cluster.admin(), cluster.limit());
   }
 
   private ChangeSet run(UpdateRequest request) {
@@ -121,53 +128,50 @@ public final class EmbeddedUpdate {
     UpdateScope scope =
         new UpdateScope(
             Optional.of(own.topics()),
-            Optional.of(own.usersIn(List.of(deployed, next), Set.of())),
+            Optional.of(UpdateScope.Users.of(own.users(), List.of(deployed, next), Set.of())),
             Optional.of(Set.of()));
-    admission.limitTo(scope);
-    Set<Problem> kept = new LinkedHashSet<>();
-    Optional<SpecifiedValues> former = Optional.of(SpecifiedValues.of(deployed));
-    admission.setHandChanges(
-        new HandChanges(
-            new RequestedValues(
-                () -> former,
-                SpecifiedValues.of(next),
-                Set.of(),
-                change -> false,
-                LockOuts.affected(request, next)),
-            HandChanges.Mode.KEEP,
-            kept::add));
-    try (ClusterAdmin admin = admin()) {
+    List<HandChanges.Kept> kept = new ArrayList<>();
+    HandChanges byHand =
+        ManualChanges.ofEntities(deployed, next, StateValues.NONE, request.undone(), kept::add);
+    Request comparing = base.limitedTo(scope).with(byHand);
+    try (ClusterAdmin admin = admin(comparing)) {
       EntityChanges inKafka =
           new EntityChanges(
               deployed,
               next,
-              admission,
+              admission(comparing),
+              RequestedChanges.ofEmbedded(deployed, next, byHand.named()),
               admin,
-              key -> Set.of(),
+              StateValues.NONE,
               () -> cluster.previewUsers(next, own.users()),
               Map::of);
       ChangeSet changes =
           inKafka.describe(SpecJson.create(), EntityObjects.Checked.NONE, Entities.NONE);
-      Approvals.requireAccepted(next.name(), request.accepted(), changes);
-      Approvals.requireOnlyOwn(request, changes, false);
-      LockOuts.requireKept(request, deployed, next, changes);
-      admission.accept(
-          new ApprovedChanges(changes, request.accepted(), ApprovedChanges.Context.of(next)));
-      apply(inKafka, next, own);
+      Approvals.requireAccepted(request, changes, PendingUpdate.NONE);
+      apply(
+          inKafka,
+          admission(inKafka.accepting(comparing, changes, request.accepted())).admin(admin),
+          next,
+          own);
       cluster.setPlan(next);
-      return changes.withWarnings(
-          Stream.of(changes.warnings(), inKafka.skipped(), kept)
-              .flatMap(Collection::stream)
-              .toList());
+      return changes
+          .withKept(kept.stream().map(HandChanges.Kept::change).distinct().toList())
+          .withWarnings(
+              Stream.of(
+                      changes.warnings(),
+                      inKafka.skipped(),
+                      kept.stream().map(HandChanges.Kept::warning).distinct().toList())
+                  .flatMap(Collection::stream)
+                  .toList());
     }
   }
 
-  private void apply(EntityChanges inKafka, ClusterPlan next, Entities own) {
+  private void apply(EntityChanges inKafka, ClusterAdmin admin, ClusterPlan next, Entities own) {
     Duration limit = cluster.limit().atPresentLoad();
     try {
-      inKafka.applyTopics(limit);
+      inKafka.applyTopics(admin, limit);
       if (!own.users().isEmpty()) {
-        inKafka.applyUsers(cluster.issueUsers(next, own.users()), limit);
+        inKafka.applyUsers(admin, cluster.issueUsers(next, own.users()), limit);
       }
     } catch (IllegalStateException e) {
       throw Failures.ofKafka(ClusterRef.of(next.spec()), e);

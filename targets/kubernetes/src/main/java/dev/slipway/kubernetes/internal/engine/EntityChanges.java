@@ -15,12 +15,14 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.change.Changes.Action;
+import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;
+import dev.slipway.kubernetes.internal.consent.RequestedChanges;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.detail.Statement;
@@ -28,21 +30,25 @@ import dev.slipway.kubernetes.internal.review.DeltaRisks;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.setting.TopicComparison;
+import dev.slipway.kubernetes.internal.state.Entities;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.internal.step.TopicValidation;
+import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,14 +62,19 @@ final class EntityChanges {
   private final ClusterPlan next;
   private final Entities entities;
   private final WriteAdmission admission;
+  private final RequestedChanges requested;
   private final ClusterAdmin admin;
   private final TopicComparison topics;
   private final List<Delta> users;
 
+  /** The users whose Secrets have got another password than their clients have. */
+  private final Set<String> rotated = new HashSet<>();
+
   /**
    * Compares the topics and users, and throws if Kafka would refuse a change. Nothing is changed.
    *
-   * @param notes returns what earlier calls have recorded
+   * @param admission has the scope of the update, and its decisions about changes by hand
+   * @param notes what earlier calls have recorded
    * @param preview returns the users of the next plan with their credentials
    * @param passwords returns the passwords that clients have so far, by user
    */
@@ -71,8 +82,9 @@ final class EntityChanges {
       ClusterPlan deployed,
       ClusterPlan next,
       WriteAdmission admission,
+      RequestedChanges requested,
       ClusterAdmin admin,
-      Function<AnnotationKey, Set<String>> notes,
+      StateValues notes,
       Supplier<UserUpdate> preview,
       Supplier<Map<String, String>> passwords) {
     UpdateScope scope = admission.updateScope();
@@ -80,6 +92,7 @@ final class EntityChanges {
     this.next = next;
     this.entities = new Entities(scope.topics().orElseThrow(), scope.users().orElseThrow().names());
     this.admission = admission;
+    this.requested = requested;
     this.admin = admin;
     this.topics =
         TopicComparison.of(
@@ -99,9 +112,11 @@ final class EntityChanges {
     for (String user : entities.users()) {
       Subject password = new Subject.Password("User:" + user);
       if (passwords.containsKey(user)
-          && !listed.contains(password)
           && planned.password(user).filter(next -> !next.equals(passwords.get(user))).isPresent()) {
-        changes.add(Delta.of(password, "password", Secrets.MASK, Secrets.MASK));
+        rotated.add(user);
+        if (!listed.contains(password)) {
+          changes.add(Delta.of(password, "password", Secrets.MASK, Secrets.MASK));
+        }
       }
     }
     return List.copyOf(changes);
@@ -199,6 +214,7 @@ final class EntityChanges {
             DeltaRisks.of(
                 Stream.concat(inKafka.stream(), options.deltas().stream()).toList(),
                 RiskContext.of(deployed, next).withDynamicDefaults(topics.dynamicDefaults())));
+    risks.addAll(requested.ofRestoredAcls(users));
     risks.addAll(objects.risks());
     Map<String, ChangeItem> ofTopics =
         KafkaChanges.ofTopics(topics.deltas(), topics.selection().topics());
@@ -231,7 +247,9 @@ final class EntityChanges {
         risks,
         List.of(),
         "",
-        next.warnings());
+        next.warnings(),
+        new ChangeSet.Consent(
+            requested.unrequested(risks, () -> rotated), List.of(), Optional.empty()));
   }
 
   /** Waits for the moves of replicas that an interrupted update has begun. */
@@ -241,16 +259,28 @@ final class EntityChanges {
     }
   }
 
-  void applyTopics(Duration limit) {
-    topics.apply(admin, limit);
+  /**
+   * Returns the request that may make the described changes, whose risks the caller has accepted.
+   */
+  Request accepting(Request comparing, ChangeSet changes, Set<Risk.Kind> acceptedRisks) {
+    return comparing
+        .with(admission.handChanges().withFinishedAcls(requested::hasCreated))
+        .accepting(
+            new ApprovedChanges(
+                    changes, acceptedRisks, requested::has, ApprovedChanges.Context.of(next))
+                .or(Acceptance.deleting(Secret.class::isInstance)));
+  }
+
+  void applyTopics(ClusterAdmin writing, Duration limit) {
+    topics.apply(writing, limit);
   }
 
   /** Sets the ACLs, passwords and quotas. Brokers that are down apply them when they return. */
-  void applyUsers(UserUpdate all, Duration limit) {
+  void applyUsers(ClusterAdmin writing, UserUpdate all, Duration limit) {
     if (admin.whyNotComplete(next.brokers().size()).isEmpty()) {
-      admin.ensureUsers(admission.restrict(all), limit);
+      writing.ensureUsers(admission.restrict(all), limit);
     } else {
-      admin.ensurePermissions(admission.restrict(all));
+      writing.ensurePermissions(admission.restrict(all));
     }
   }
 }

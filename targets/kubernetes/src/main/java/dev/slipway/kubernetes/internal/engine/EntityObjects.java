@@ -20,12 +20,16 @@ import dev.slipway.kubernetes.internal.preflight.ForeignWorkloads;
 import dev.slipway.kubernetes.internal.preflight.RequiredPermissions;
 import dev.slipway.kubernetes.internal.review.StepRisks;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.state.StateCodec;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.StateWriter;
+import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -43,20 +47,34 @@ final class EntityObjects {
   private final DeployContext context;
   private final ClusterRef cluster;
   private final RenderedPlan rendered;
-  private final ConfigMap state;
+  private final ClusterState state;
   private final ConfigMap nextState;
   private final Map<HasMetadata, ObjectChange> ofState;
 
-  EntityObjects(DeployContext context, ClusterPlan plan, ConfigMap state) {
+  EntityObjects(DeployContext context, ClusterPlan plan, ClusterState state) {
     TargetContext target = context.target();
     this.context = context;
     this.cluster = target.cluster();
     this.rendered =
         RenderedPlan.of(plan, target.version(), target.providers(), target.options().patches());
     this.state = state;
-    this.nextState = InitialMetadata.copied(state, rendered.state());
+    this.nextState = InitialMetadata.copied(state.object(), rendered.state().object());
     this.ofState =
-        context.applier().changes(List.of(nextState), ExistingObjects.of(List.of(state)));
+        context.applier().changes(List.of(nextState), ExistingObjects.of(List.of(state.object())));
+  }
+
+  private EntityObjects(EntityObjects compared, DeployContext context) {
+    this.context = context;
+    this.cluster = compared.cluster;
+    this.rendered = compared.rendered;
+    this.state = compared.state;
+    this.nextState = compared.nextState;
+    this.ofState = compared.ofState;
+  }
+
+  /** Returns the same objects for a context that may write them. */
+  EntityObjects in(DeployContext writing) {
+    return new EntityObjects(this, writing);
   }
 
   /** The changes of objects, and the patches that they undo. */
@@ -93,56 +111,55 @@ final class EntityObjects {
             .toList(),
         StepRisks.ofPatches(
             all.keySet(),
-            ExistingObjects.of(Stream.concat(Stream.of(state), existing.stream()).toList())));
+            ExistingObjects.of(
+                Stream.concat(Stream.of(state.object()), existing.stream()).toList())));
   }
 
   /**
-   * Stores the specification together with the pending updates, and returns the ConfigMap.
+   * Stores the specification together with the pending updates.
    *
    * @param withoutRisks the same updates without what this caller has accepted. They are written
    *     first if one request can't store all.
    */
-  ConfigMap store(
-      Set<String> pending, Set<String> withoutRisks, DeploymentAnnotations annotations) {
+  void store(PendingUpdate pending, PendingUpdate withoutRisks) {
     if (ofState.isEmpty()) {
-      return state;
+      return;
     }
-    LastStage.keepFor(nextState, state, annotations);
+    StateStore store = context.target().state();
+    LastStage.keepFor(StateCodec.read(nextState), state, store);
     if (canApply(pending, state)) {
-      return StateWriter.of(context).replace(state, state, with(pending));
+      StateWriter.of(context).replace(state, with(pending));
+    } else {
+      store.write(StateField.PENDING, withoutRisks);
+      StateWriter.of(context).replace(state, with(PendingUpdate.NONE));
+      store.write(StateField.PENDING, pending);
     }
-    annotations.write(AnnotationKey.PENDING, withoutRisks);
-    StateWriter.of(context).replace(state, latest(), with(Set.of()));
-    annotations.write(AnnotationKey.PENDING, pending);
-    return latest();
   }
 
   /**
    * Replaces the pending updates of the stored state. Remaining ones are applied instead of
    * patched, since the updates of earlier versions would conflict with a patch.
    */
-  void setPending(Set<String> pending, ConfigMap stored, DeploymentAnnotations annotations) {
+  void setPending(PendingUpdate pending) {
+    StateStore store = context.target().state();
+    ClusterState stored = store.state().orElseThrow(cluster::notFound);
     if (!pending.isEmpty() && canApply(pending, stored)) {
-      StateWriter.of(context).replace(stored, stored, with(pending));
+      StateWriter.of(context).replace(stored, with(pending));
     } else {
-      annotations.write(AnnotationKey.PENDING, pending);
+      store.write(StateField.PENDING, pending);
     }
   }
 
-  private static boolean canApply(Set<String> pending, ConfigMap present) {
-    return AnnotationKey.fit(pending) && !AnnotationKey.PENDING.isPatchedIn(present);
+  private static boolean canApply(PendingUpdate pending, ClusterState present) {
+    return StateCodec.fits(StateField.PENDING, pending)
+        && !StateCodec.isPatchedBy(
+            KubernetesWriter.UNRENDERED_FIELD_MANAGER, present, StateField.PENDING);
   }
 
-  private ConfigMap with(Set<String> pending) {
+  private ConfigMap with(PendingUpdate pending) {
     ConfigMap wanted = (ConfigMap) context.applier().digested(nextState);
-    if (!pending.isEmpty()) {
-      AnnotationKey.PENDING.set(wanted, pending);
-    }
+    StateCodec.set(wanted, StateField.PENDING, pending);
     return wanted;
-  }
-
-  private ConfigMap latest() {
-    return cluster.state(context.client()).orElseThrow(cluster::notFound);
   }
 
   void applySecrets(Set<String> users) {

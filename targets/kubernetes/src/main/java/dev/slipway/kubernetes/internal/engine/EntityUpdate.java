@@ -2,7 +2,6 @@ package dev.slipway.kubernetes.internal.engine;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.change.Delta;
-import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
@@ -11,32 +10,33 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.change.ChangeRisk;
+import dev.slipway.kubernetes.internal.call.Locked;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
-import dev.slipway.kubernetes.internal.observe.StoredState;
+import dev.slipway.kubernetes.internal.consent.RequestedChanges;
 import dev.slipway.kubernetes.internal.preflight.ForeignObjectReader;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Failures;
-import dev.slipway.kubernetes.internal.session.LastFailure;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.SkippedEntities;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.Entities;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.step.DeployContext;
 import dev.slipway.kubernetes.internal.step.SecurityUpdater;
-import dev.slipway.kubernetes.internal.write.Acceptance;
-import dev.slipway.kubernetes.internal.write.Effect;
+import dev.slipway.kubernetes.internal.write.HandChanges;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Secret;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An update that changes only topics and users. It compares no other topic, user or object, and
@@ -50,11 +50,12 @@ final class EntityUpdate {
 
   private final DeployContext context;
   private final TargetContext target;
-  private final StoredState stored;
-  private final ClusterLease lease;
+  private final ClusterState state;
+  private final ClusterSpec stored;
+  private final Locked locked;
   private final Turn turn;
   private final UpdateRequest request;
-  private final DeploymentAnnotations annotations;
+
   private final PendingUpdate former;
 
   /** The topics and users of interrupted updates that this one completes. */
@@ -62,27 +63,28 @@ final class EntityUpdate {
 
   EntityUpdate(
       DeployContext context,
-      StoredState stored,
-      ClusterLease lease,
+      Locked locked,
+      ClusterSpec stored,
       Turn turn,
       UpdateRequest request,
       Entities continued) {
     this.context = context;
     this.target = context.target();
     this.stored = stored;
-    this.lease = lease;
+    this.locked = locked;
+    this.state = locked.state().orElseThrow();
     this.turn = turn;
     this.request = request;
-    this.annotations = new DeploymentAnnotations(target, target.cluster());
-    this.former = PendingUpdate.of(AnnotationKey.PENDING.of(stored.object()));
+
+    this.former = state.read(StateField.PENDING);
     this.continued = continued.without(request.changed());
   }
 
   /** Makes the changes. The result is empty, and nothing is changed, if brokers have to restart. */
-  Optional<ChangeSet> run() {
+  Optional<ChangeSet> run(Supplier<ClusterPlan> storedPlan) {
     requireNoMigration();
-    new ForeignObjectReader(context.client()).requireNoTakeover(stored.spec(), Optional.empty());
-    ClusterPlan deployed = stored.plan();
+    new ForeignObjectReader(context.client()).requireNoTakeover(stored, Optional.empty());
+    ClusterPlan deployed = storedPlan.get();
     // The client connects while the change is planned.
     try (KubernetesAccess access = new KubernetesAccess(target, deployed);
         ClusterAdmin admin = access.admin()) {
@@ -92,11 +94,10 @@ final class EntityUpdate {
       }
       // The stored specification may be a stage of an unfinished deployment, which it stays.
       ClusterSpec next =
-          request.current().equals(stored.spec())
+          request.current().equals(stored)
               ? request.next()
-              : request.changed().copy(request.next(), stored.spec());
-      return EntityPlanner.plan(
-              deployed, next, KubernetesFacts.builder().deployed(stored.spec()).build())
+              : request.changed().copy(request.next(), stored);
+      return EntityPlanner.plan(deployed, next, KubernetesFacts.builder().deployed(stored).build())
           .map(
               plan -> {
                 access.updatePlan(plan);
@@ -107,7 +108,7 @@ final class EntityUpdate {
 
   private void requireNoMigration() {
     String prefix = target.cluster().prefix();
-    if (stored.spec().migration().isPresent()) {
+    if (stored.migration().isPresent()) {
       throw new NotReadyException(
           FailureCode.MIGRATION_INCOMPLETE,
           prefix
@@ -115,7 +116,7 @@ final class EntityUpdate {
           List.of());
     }
     if (!request.changed().with(continued).users().isEmpty()
-        && stored.spec().security().filter(security -> security.migrationStage() == 0).isEmpty()) {
+        && stored.security().filter(security -> security.migrationStage() == 0).isEmpty()) {
       throw new NotReadyException(
           FailureCode.CONCURRENT_CHANGE,
           prefix
@@ -139,191 +140,184 @@ final class EntityUpdate {
         new UpdateScope(
             Optional.of(all.topics()),
             Optional.of(
-                all.usersIn(
+                UpdateScope.Users.of(
+                    all.users(),
                     List.of(deployed, plan),
                     continued.users().isEmpty()
                         ? Set.of()
-                        : RolloutScope.unnamedPrincipals(stored.object(), deployed))),
-            Optional.of(EntityObjects.names(plan, stored.object(), all.users())));
-    target.admission().limitTo(scope);
-    CallerRequest.ofEntities(
-        context, deployed, plan, stored.object(), LockOuts.affected(request, plan));
-    Optional<SecurityUpdater> security = SecurityUpdater.of(target, plan, context.tracker());
+                        : RolloutScopes.unnamedPrincipals(state, deployed))),
+            Optional.of(EntityObjects.names(plan, state.object(), all.users())));
+    ManualChanges.warnOfUnknownNames(target, context.tracker(), () -> plan, user -> false);
+    HandChanges byHand =
+        ManualChanges.ofEntities(
+            deployed,
+            plan,
+            state,
+            request.undone(),
+            ManualChanges.listener(target, context.tracker()));
+    Request limited = locked.request().limitedTo(scope).with(byHand);
+    TargetContext comparing = target.comparing(limited);
+    RequestedChanges requested =
+        RequestedChanges.of(Optional.of(deployed), plan, state, byHand.named(), true);
+    Optional<SecurityUpdater> security = SecurityUpdater.of(comparing, plan, context.tracker());
     EntityChanges inKafka =
-        target
-            .annotationCache()
-            .with(
-                Optional.of(stored.object()),
-                () ->
-                    new EntityChanges(
-                        deployed,
-                        plan,
-                        target.admission(),
-                        admin,
-                        annotations::read,
-                        () -> security.orElseThrow().previewUsers(access),
-                        () -> security.orElseThrow().storedPasswords()));
+        new EntityChanges(
+            deployed,
+            plan,
+            comparing.admission(),
+            requested,
+            admin,
+            state,
+            () -> security.orElseThrow().previewUsers(access),
+            () -> security.orElseThrow().storedPasswords());
     if (hasUnfinishedDeployment()) {
       inKafka.requirePlannedDefaults();
     }
-    EntityObjects objects = new EntityObjects(context, plan, stored.object());
+    EntityObjects objects = new EntityObjects(context.with(comparing), plan, state);
     ChangeSet changes =
         inKafka.describe(target.providers().json(), objects.check(all.users()), continued);
     turn.endComparison();
-    requireAccepted(changes);
-    Approvals.requireOnlyOwn(
-        request, changes, hasUnfinishedDeployment() || !former.entities().among(all).isEmpty());
-    LockOuts.requireKept(request, deployed, plan, changes);
-    target
-        .admission()
-        .accept(
-            new ApprovedChanges(changes, request.accepted(), ApprovedChanges.Context.of(plan))
-                .or(Acceptance.deleting(Secret.class::isInstance)));
+    Approvals.requireAccepted(request, changes, former);
     target.skipped().addAll(inKafka.skipped(), context.tracker());
     PendingUpdate others = former.without(all);
-    target.skipped().addAll(others.warnings(), context.tracker());
-    target.skipped().addAll(SkippedEntities.ofNodes(stored.object()), context.tracker());
+    target.skipped().addAll(SkippedEntities.of(others), context.tracker());
+    target.skipped().addAll(SkippedEntities.ofNodes(state), context.tracker());
     if (!continued.isEmpty()) {
       context
           .tracker()
           .report(
               "update",
               "completing an interrupted update of "
-                  + NameList.of(continued.words()).replace(':', ' '));
+                  + NameList.of(
+                      Stream.concat(
+                              continued.topics().stream().map("topic "::concat),
+                              continued.users().stream().map("user "::concat))
+                          .toList()));
     }
-    ConfigMap state = RetryLoop.of(context.tracker(), () -> store(own, changes, objects, plan));
-    target
-        .annotationCache()
-        .with(
-            Optional.of(state),
-            () -> {
-              apply(all, inKafka, objects, access, admin);
-              return RetryLoop.of(
-                  context.tracker(),
-                  () -> {
-                    forgetRecords(all, others);
-                    objects.setPending(others.words(), state, annotations);
-                    return true;
-                  });
-            });
+    TargetContext writing = locked.target(inKafka.accepting(limited, changes, request.accepted()));
+    Writes writes =
+        new Writes(
+            writing,
+            inKafka,
+            objects.in(context.with(writing)),
+            access,
+            writing.admission().admin(admin));
+    retry(() -> store(writes, own, changes, requested));
+    apply(writes, all);
+    retry(
+        () -> {
+          forgetRecords(writing.state(), all, others);
+          writes.objects.setPending(others);
+        });
     return changes.withWarnings(target.skipped().after(changes.warnings()));
   }
 
-  private boolean hasUnfinishedDeployment() {
-    return !AnnotationKey.UNFINISHED.of(stored.object()).isEmpty();
-  }
-
-  /**
-   * Refuses risks that nobody has accepted. Those that this caller accepts cover only the topics
-   * that its function edits, unless it may repeat any call.
-   */
-  private void requireAccepted(ChangeSet changes) {
-    PendingUpdate earlier = former.without(request.changed());
-    List<ChangeRisk> refused = new ArrayList<>();
-    for (ChangeRisk risk : changes.risks()) {
-      boolean isAccepted = request.accepted().contains(risk.kind());
-      List<Delta> open =
-          risk.deltas().stream()
-              .filter(
-                  delta ->
-                      !earlier.covers(new Effect.Value(delta, Set.of(risk.code())))
-                          && !(isAccepted && isOwn(delta)))
-              .toList();
-      if (risk.deltas().isEmpty() ? !isAccepted : !open.isEmpty()) {
-        refused.add(risk.deltas().isEmpty() ? risk : ChangeRisk.ofDeltas(risk.code(), open));
-      }
-    }
-    Approvals.requireAccepted(stored.spec().name(), Set.of(), ChangeSet.of(List.of(), refused));
-  }
-
-  private boolean isOwn(Delta delta) {
-    return request.mayRepeatAny()
-        || !(delta.subject() instanceof Subject.Topic topic)
-        || request.edited().topics().contains(topic.name());
-  }
-
-  /** Stores the specification with the pending names, and returns the state. */
-  private ConfigMap store(
-      Entities own, ChangeSet changes, EntityObjects objects, ClusterPlan plan) {
-    TopicSettings.recordRemovedSettings(own.extract(stored.spec()), plan, annotations);
-    annotations.add(
-        AnnotationKey.REQUESTED, target.admission().handChanges().requested().removedDenials());
-    return objects.store(
-        former.with(PendingUpdate.of(own, request.identifiers(), changes)).words(),
-        former.with(PendingUpdate.of(own, request.identifiers(), ChangeSet.NONE)).words(),
-        annotations);
-  }
-
-  private void apply(
-      Entities all,
+  /** The parts of an update that may write, since its changes are accepted. */
+  private record Writes(
+      TargetContext target,
       EntityChanges inKafka,
       EntityObjects objects,
       KubernetesAccess access,
-      ClusterAdmin admin) {
+      ClusterAdmin admin) {}
+
+  private void retry(Runnable work) {
+    RetryLoop.of(
+        context.tracker(),
+        () -> {
+          work.run();
+          return true;
+        });
+  }
+
+  private boolean hasUnfinishedDeployment() {
+    return state.read(StateField.UNFINISHED).isPresent();
+  }
+
+  /** Stores the specification with the pending names. */
+  private void store(Writes writes, Entities own, ChangeSet changes, RequestedChanges requested) {
+    StateStore store = writes.target.state();
+    TopicSettings.recordRemovedSettings(own.extract(stored), writes.access.plan(), store);
+    store.add(
+        StateField.REQUESTED, writes.target.admission().handChanges().requested().removedDenials());
+    writes.objects.store(pending(own, changes, requested), pending(own, ChangeSet.NONE, requested));
+  }
+
+  private PendingUpdate pending(Entities own, ChangeSet accepted, RequestedChanges requested) {
+    Set<Delta> withRisks =
+        accepted.risks().stream()
+            .flatMap(risk -> risk.deltas().stream())
+            .collect(Collectors.toSet());
+    return former.with(
+        PendingUpdate.of(
+            own,
+            request.identifiers(),
+            accepted.inKafka(),
+            withRisks,
+            requested.digestsOfUpdate(accepted.risks())));
+  }
+
+  private void apply(Writes writes, Entities all) {
     try {
       // Topics come first, since their users could create them with the defaults of the brokers.
-      RetryLoop.of(
-          context.tracker(),
+      retry(
           () -> {
-            applyTopics(all, inKafka, access.plan(), admin);
-            applyUsers(all.users(), inKafka, objects, access);
-            return true;
+            applyTopics(writes, all);
+            applyUsers(writes, all.users());
           });
     } catch (RuntimeException e) {
       RuntimeException failure =
           e instanceof IllegalStateException ofKafka
               ? Failures.ofKafka(target.cluster(), ofKafka)
               : e;
-      LastFailure.store(target, target.cluster(), lease, failure);
+      locked.recordFailure(failure);
       throw failure;
     }
   }
 
-  private void applyTopics(
-      Entities all, EntityChanges inKafka, ClusterPlan plan, ClusterAdmin admin) {
+  private void applyTopics(Writes writes, Entities all) {
+    EntityChanges inKafka = writes.inKafka;
     ProgressTracker tracker = context.tracker();
     tracker.beginStep(Step.Kind.SETTINGS);
-    ReplicationThrottle.of(target, plan)
+    ReplicationThrottle.of(writes.target)
         .keepOnly(
-            admin,
+            writes.admin,
             all.topics(),
             inKafka.moved(),
             () -> {
               inKafka.awaitMoves(former.entities().among(all).topics(), tracker.limit());
-              inKafka.applyTopics(tracker.limit());
+              inKafka.applyTopics(writes.admin, tracker.limit());
             });
     if (!inKafka.moved().isEmpty()) {
       tracker.beginAnew();
     }
-    all.topicsIn(plan)
+    all.topicsIn(writes.access.plan())
         .forEach(
             topic ->
                 tracker.report(
                     "topics", "topic " + topic.name() + " " + inKafka.outcome(topic.name())));
   }
 
-  private void applyUsers(
-      Set<String> users, EntityChanges inKafka, EntityObjects objects, KubernetesAccess access) {
+  private void applyUsers(Writes writes, Set<String> users) {
     if (users.isEmpty()) {
       return;
     }
     context.tracker().beginStep(Step.Kind.SECURITY);
-    objects.applySecrets(users);
-    security(access.plan())
-        .updateUsers(users, access, issued -> inKafka.applyUsers(issued, context.tracker().left()));
-    objects.deleteSecrets(users);
+    writes.objects.applySecrets(users);
+    SecurityUpdater.of(writes.target, writes.access.plan(), context.tracker())
+        .orElseThrow()
+        .updateUsers(
+            users,
+            writes.access,
+            issued -> writes.inKafka.applyUsers(writes.admin, issued, context.tracker().left()));
+    writes.objects.deleteSecrets(users);
     users.forEach(user -> context.tracker().report("security", "user " + user + " is applied"));
   }
 
-  private void forgetRecords(Entities all, PendingUpdate others) {
+  private void forgetRecords(StateStore annotations, Entities all, PendingUpdate others) {
     TopicSettings.forgetRemovedSettings(all.topics(), annotations);
     if (others.entities().isEmpty() && !hasUnfinishedDeployment()) {
-      annotations.write(AnnotationKey.FAILURE, Set.of());
-      annotations.write(AnnotationKey.REQUESTED, Set.of());
+      annotations.write(StateField.FAILURE, Optional.empty());
+      annotations.write(StateField.REQUESTED, Set.of());
     }
-  }
-
-  private SecurityUpdater security(ClusterPlan plan) {
-    return SecurityUpdater.of(target, plan, context.tracker()).orElseThrow();
   }
 }

@@ -4,15 +4,13 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.CombinedKraft;
 import dev.slipway.core.model.KraftSpec;
-import java.util.Set;
+import dev.slipway.kubernetes.internal.state.Unfinished;
+import java.util.Optional;
 
 /**
  * Decides whether an update finalizes an upgrade or a migration. An accepted risk alone never does.
  */
 final class Finalization {
-
-  /** The word in the marker of an unfinished update whose caller has asked for the finalization. */
-  static final String REQUESTED = "finalize";
 
   private Finalization() {}
 
@@ -20,13 +18,13 @@ final class Finalization {
    * Checks whether the function of an update asks for it, or the update continues one that has.
    *
    * @param stored the stored specification, which may be a stage of the current one
-   * @param marker the marker of an unfinished update; empty if there is none
+   * @param begun the unfinished update of nodes; empty if there is none
    */
   static boolean isRequested(
-      ClusterSpec stored, ClusterSpec current, ClusterSpec next, Set<String> marker) {
+      ClusterSpec stored, ClusterSpec current, ClusterSpec next, Optional<Unfinished> begun) {
     if (next.equals(current)) {
       // With ZooKeeper, the current specification is the last stage that the update has asked for.
-      return marker.contains(REQUESTED) || (!marker.isEmpty() && !usesKraft(stored));
+      return begun.filter(update -> update.finalizes() || !usesKraft(stored)).isPresent();
     }
 
     return (usesKraft(next) && !usesKraft(current))

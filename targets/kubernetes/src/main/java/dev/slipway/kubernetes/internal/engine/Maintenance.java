@@ -1,13 +1,15 @@
 package dev.slipway.kubernetes.internal.engine;
 
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.apply.NodeRacks;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -17,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Does the recurring work of a running cluster from its stored plan, while it holds the Lease. */
@@ -25,44 +26,43 @@ public final class Maintenance {
 
   private Maintenance() {}
 
-  /**
-   * Returns the changes that were made.
-   *
-   * @param deployed reads the plan that was deployed last
-   */
-  public static ChangeSet run(TargetContext target, Supplier<ClusterPlan> deployed) {
+  /** Returns the changes that were made. */
+  public static ChangeSet run(TargetContext target) {
+    // A missing cluster, or a copy of another one, gets no Lease.
+    ClusterSpec unused =
+        new StateReader(target).spec(target.cluster()).orElseThrow(target.cluster()::notFound);
     ProgressTracker tracker = target.begin();
-    try (ClusterLease lease = target.lease(deployed.get(), ClusterLease.MAINTENANCE);
-        RequestExecutor requests = new RequestExecutor()) {
-      lease.keep(List.of(ClusterLease.MAINTENANCE));
-      lease.takeInTurn(tracker);
-      tracker.beginAnew();
-      // Another deployment may have changed the plan during the wait.
-      ClusterPlan plan = deployed.get();
-      target.admission().include(plan);
-      try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
-        List<ChangeItem> credentials = new ArrayList<>();
-        Consumer<ClusterPlan> renew =
-            next ->
-                SecurityUpdater.of(target, next, tracker)
-                    .ifPresent(security -> credentials.addAll(security.renewDue(access)));
-        renew.accept(plan);
-        Optional<NodeRacks> racks = NodeRacks.of(target, plan);
-        List<ChangeItem> ofRacks = new ArrayList<>();
-        racks.map(NodeRacks::changes).ifPresent(ofRacks::addAll);
-        racks.map(NodeRacks::refusals).ifPresent(ofRacks::addAll);
-        racks.ifPresent(NodeRacks::update);
-        List<ChangeItem> addresses =
-            new AddressUpdate(target, access, requests, tracker).run(renew);
-        return ChangeSet.of(
-                Stream.of(
-                        new ChangeStep(Step.Kind.CREDENTIALS, "", credentials),
-                        new ChangeStep(Step.Kind.OBJECTS, "for racks", ofRacks),
-                        new ChangeStep(Step.Kind.ADVERTISE, "brokers", addresses))
-                    .filter(step -> !step.changes().isEmpty())
-                    .toList())
-            .withWarnings(HeldUpgrade.after(target.skipped().after(List.of()), target));
-      }
+    return Call.withPlan(
+        target,
+        target.request(Call.MAINTENANCE),
+        tracker,
+        (call, plan) -> run(call, plan, tracker));
+  }
+
+  private static ChangeSet run(TargetContext target, ClusterPlan plan, ProgressTracker tracker) {
+    tracker.beginAnew();
+    try (RequestExecutor requests = new RequestExecutor();
+        KubernetesAccess access = new KubernetesAccess(target, plan)) {
+      List<ChangeItem> credentials = new ArrayList<>();
+      Consumer<ClusterPlan> renew =
+          next ->
+              SecurityUpdater.of(target, next, tracker)
+                  .ifPresent(security -> credentials.addAll(security.renewDue(access)));
+      renew.accept(plan);
+      Optional<NodeRacks> racks = NodeRacks.of(target, plan);
+      List<ChangeItem> ofRacks = new ArrayList<>();
+      racks.map(NodeRacks::changes).ifPresent(ofRacks::addAll);
+      racks.map(NodeRacks::refusals).ifPresent(ofRacks::addAll);
+      racks.ifPresent(NodeRacks::update);
+      List<ChangeItem> addresses = new AddressUpdate(target, access, requests, tracker).run(renew);
+      return ChangeSet.of(
+              Stream.of(
+                      new ChangeStep(Step.Kind.CREDENTIALS, "", credentials),
+                      new ChangeStep(Step.Kind.OBJECTS, "for racks", ofRacks),
+                      new ChangeStep(Step.Kind.ADVERTISE, "brokers", addresses))
+                  .filter(step -> !step.changes().isEmpty())
+                  .toList())
+          .withWarnings(HeldUpgrade.after(target.skipped().after(List.of()), target));
     }
   }
 }

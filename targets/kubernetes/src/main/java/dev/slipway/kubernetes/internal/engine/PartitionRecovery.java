@@ -14,12 +14,12 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.await.NodeDiagnosis;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.planning.VolumeSpread;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.pods.WaitingBroker;
 import dev.slipway.kubernetes.internal.replica.LeaderChoice;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -47,15 +47,20 @@ public final class PartitionRecovery {
   private PartitionRecovery() {}
 
   /** Elects the leaders under the Lease, and returns the names of their partitions. */
-  public static List<String> run(TargetContext target, KubernetesAccess access) {
-    ClusterPlan plan = access.plan();
+  public static List<String> run(TargetContext target) {
     ProgressTracker tracker = target.begin();
-    try (ClusterLease lease = target.lease(plan, PURPOSE);
+    return Call.withPlan(
+        target,
+        target.request(PURPOSE).accepting(Acceptance.of(KafkaWrite.Kind.UNCLEAN_ELECTION)),
+        tracker,
+        (call, plan) -> elect(call, plan, tracker));
+  }
+
+  private static List<String> elect(
+      TargetContext target, ClusterPlan plan, ProgressTracker tracker) {
+    try (KubernetesAccess access = new KubernetesAccess(target, plan);
         PodWatch watch = PodWatch.ofPods(target.client(), plan.name(), PodNames.namespaces(plan));
         ClusterAdmin admin = access.admin()) {
-      lease.keep(List.of(PURPOSE));
-      lease.takeInTurn(tracker);
-      target.admission().accept(Acceptance.of(KafkaWrite.Kind.UNCLEAN_ELECTION));
       Map<Integer, WaitingBroker> waiting =
           new NodeDiagnosis(target.client(), plan, access, watch).emptyBrokers().waiting();
       Set<Integer> withData = withData(target, plan, watch);

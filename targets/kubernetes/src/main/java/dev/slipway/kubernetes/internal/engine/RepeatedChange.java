@@ -4,8 +4,8 @@ import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.kubernetes.internal.call.Locked;
 import dev.slipway.kubernetes.internal.session.CallThreads;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -29,7 +29,8 @@ final class RepeatedChange {
 
   private RepeatedChange() {}
 
-  static <T> T run(TargetContext target, ClusterLease lease, Turn turn, Supplier<T> work) {
+  static <T> T run(Locked locked, Turn turn, Supplier<T> work) {
+    TargetContext target = locked.target();
     ClusterRef cluster = target.cluster();
     CompletableFuture<T> result = new CompletableFuture<>();
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -46,7 +47,7 @@ final class RepeatedChange {
                   }
                 });
     target.admission().log().onChange(turn::noteWrite);
-    lease.ifOthersWait(
+    locked.ifOthersWait(
         () -> {
           if (turn.isOver()) {
             result.completeExceptionally(stopped(cluster));

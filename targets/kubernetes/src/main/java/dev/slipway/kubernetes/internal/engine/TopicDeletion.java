@@ -7,14 +7,14 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.write.Effect;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
-import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The request to delete topics with their records, on any target. */
-record TopicDeletion(Set<String> topics) implements ClusterCall.Request {
+record TopicDeletion(Set<String> topics) implements ClusterCall.Arguments {
 
   /**
    * Returns the update that removes the topics from a specification, or throws if one must stay.
@@ -56,23 +56,24 @@ record TopicDeletion(Set<String> topics) implements ClusterCall.Request {
     return next;
   }
 
-  /** Lets a call delete these topics in Kafka, and nothing else. */
-  void limit(WriteAdmission admission) {
-    admission.limitTo(
-        new UpdateScope(
-            Optional.of(topics),
-            Optional.of(new UpdateScope.Users(Set.of(), Set.of())),
-            Optional.of(Set.of())));
-    admission.accept(effect -> effect instanceof Effect.Value value && value.deletesTopic());
+  /** Returns a request that may delete these topics in Kafka, and nothing else. */
+  Request limit(Request request) {
+    return request
+        .limitedTo(
+            new UpdateScope(
+                Optional.of(topics),
+                Optional.of(new UpdateScope.Users(Set.of(), Set.of())),
+                Optional.of(Set.of())))
+        .accepting(effect -> effect instanceof Effect.Value value && value.deletesTopic());
   }
 
   @Override
-  public boolean sharesFailureOf(ClusterCall.Request earlier) {
+  public boolean sharesFailureOf(ClusterCall.Arguments earlier) {
     return equals(earlier);
   }
 
   @Override
-  public boolean getsResultOf(ClusterCall.Request earlier) {
+  public boolean getsResultOf(ClusterCall.Arguments earlier) {
     return equals(earlier);
   }
 }

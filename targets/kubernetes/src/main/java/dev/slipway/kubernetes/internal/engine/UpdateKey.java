@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Set;
 
 /** The key that a caller has given its update. Only a digest of the caller's text is kept. */
 public record UpdateKey(String digest) {
@@ -22,13 +21,5 @@ public record UpdateKey(String digest) {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("This JDK lacks SHA-256.", e);
     }
-  }
-
-  /**
-   * Returns the stored form: an edited topic with a name that no topic can have. Earlier versions
-   * keep such a name when they rewrite the state, but drop words of an unknown kind.
-   */
-  Entities asEdited() {
-    return new Entities(Set.of("#" + digest), Set.of());
   }
 }

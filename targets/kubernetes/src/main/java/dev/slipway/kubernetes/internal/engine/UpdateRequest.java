@@ -1,15 +1,21 @@
 package dev.slipway.kubernetes.internal.engine;
 
-import dev.slipway.core.internal.change.Delta;
-import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.model.UserSpec;
+import dev.slipway.core.plan.UserPlan;
+import dev.slipway.core.planning.Planner;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.session.ClusterCall;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
+import dev.slipway.kubernetes.internal.state.Entities;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.state.RolloutScope;
+import dev.slipway.kubernetes.internal.write.UndoneChanges;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -28,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * edit creates a new value even if it is equal to the former one, while all other elements stay the
  * same objects.
  *
- * @param changed the topics and users that differ
+ * @param named the topics and users whose manual changes the target undoes
+ * @param changed the topics and users that differ, or that are named
  * @param edited those that the function has changed or built anew
  * @param isWhole whether it has built the whole specification anew, and so asks for all of it
  */
@@ -36,45 +43,56 @@ record UpdateRequest(
     ClusterSpec current,
     ClusterSpec next,
     Set<Risk.Kind> accepted,
+    UndoneChanges named,
     Entities changed,
     Entities edited,
     boolean isWhole,
     Origin origin)
-    implements ClusterCall.Request {
+    implements ClusterCall.Arguments {
 
   /** The arguments of a call that are known before its function runs. */
   record Origin(Optional<UpdateKey> key, UnaryOperator<ClusterSpec> function) {
 
-    /**
-     * Checks for equal keys, or else for equal functions or the same lambda expression. Without a
-     * key, different callers of one expression look the same.
-     */
+    /** Checks for equal keys, or else for equal functions. */
     boolean mayBe(Origin other) {
-      return key.equals(other.key)
-          && (key.isPresent()
-              || function.equals(other.function)
-              || (function.getClass().isHidden()
-                  && function.getClass() == other.function.getClass()));
+      return key.equals(other.key) && (key.isPresent() || function.equals(other.function));
     }
   }
 
   /** Applies a function without a key to the specification of a cluster. */
   static UpdateRequest of(
       ClusterSpec current, UnaryOperator<ClusterSpec> function, Set<Risk.Kind> accepted) {
-    return of(current, new Origin(Optional.empty(), function), accepted);
+    return of(current, new Origin(Optional.empty(), function), accepted, UndoneChanges.NONE);
   }
 
   /** Applies the function of a call to the specification of a cluster. */
-  static UpdateRequest of(ClusterSpec current, Origin origin, Set<Risk.Kind> accepted) {
+  static UpdateRequest of(
+      ClusterSpec current, Origin origin, Set<Risk.Kind> accepted, UndoneChanges named) {
     ClusterSpec next = requireSameCluster(ClusterRef.of(current), origin.function().apply(current));
     Entities changed = Entities.between(current, next);
+    if (!named.equals(UndoneChanges.NONE)) {
+      changed =
+          changed.with(Entities.of(next).among(new Entities(named.topics(), usersOf(named, next))));
+    }
     Entities built =
         new Entities(
             built(current.kafka().topics(), next.kafka().topics(), TopicSpec::name),
             built(Entities.usersOf(current), Entities.usersOf(next), UserSpec::name));
     boolean isWhole = hasCopyOfQuorum(current, next) && built.equals(Entities.of(next));
     return new UpdateRequest(
-        current, next, accepted, changed, built.with(changed), isWhole, origin);
+        current, next, accepted, named, changed, built.with(changed), isWhole, origin);
+  }
+
+  /** Returns the specified users that are named, also by their principals. */
+  private static Set<String> usersOf(UndoneChanges named, ClusterSpec spec) {
+    if (named.users().isEmpty()) {
+      return Set.of();
+    }
+    return PlannedUsers.of(Planner.adopt(spec, KubernetesFacts.builder().build())).stream()
+        .filter(
+            user -> named.users().contains(user.name()) || named.users().contains(user.principal()))
+        .map(UserPlan::name)
+        .collect(Collectors.toSet());
   }
 
   @SuppressWarnings("ReferenceEquality") // An edit of topics or users keeps the same object.
@@ -101,37 +119,22 @@ record UpdateRequest(
   }
 
   boolean isUnchanged() {
-    return changed.isEmpty() && next.equals(current);
+    return changed.isEmpty() && !named.brokers() && next.equals(current);
+  }
+
+  /** Checks whether the update has to compare more than topics and users. */
+  boolean changesNodes() {
+    return named.brokers() || !Entities.otherDifferences(current, next).isEmpty();
   }
 
   /**
-   * Checks whether both specifications have the same value for a topic or setting that differs in
-   * Kafka.
+   * Returns the topics and users whose manual changes are undone: the named ones, and the users
+   * that the function edits and keeps, if its caller accepts the end of their lock-outs.
    */
-  boolean leavesUnchanged(Delta delta) {
-    if (current.kafka().brokers() != next.kafka().brokers()) {
-      return false;
-    }
-    return (delta.subject() instanceof Subject.Topic || delta.subject() instanceof Subject.Settings)
-        && specified(current, delta).isPresent()
-        && specified(current, delta).equals(specified(next, delta));
-  }
-
-  private static Optional<Object> specified(ClusterSpec spec, Delta delta) {
-    if (delta.subject() instanceof Subject.Settings) {
-      return Optional.ofNullable(spec.kafka().settings().get(delta.path()));
-    }
-    return spec.kafka().topics().stream()
-        .filter(topic -> topic.name().equals(delta.subject().name()))
-        .findFirst()
-        .map(
-            topic ->
-                switch (delta.path()) {
-                  case Subject.Topic.PARTITIONS -> topic.partitions();
-                  case Subject.Topic.REPLICAS ->
-                      topic.replicas().isPresent() ? topic.replicas() : null;
-                  default -> topic.settings().get(delta.path());
-                });
+  UndoneChanges undone() {
+    return accepted.contains(Risk.Kind.WEAKENS_SECURITY)
+        ? named.withUsers(identifiers().among(Entities.of(next)).users())
+        : named;
   }
 
   /** Returns the names that the state stores, by which it recognizes the repeated call. */
@@ -140,7 +143,7 @@ record UpdateRequest(
   }
 
   private Entities key() {
-    return origin.key().map(UpdateKey::asEdited).orElse(Entities.NONE);
+    return origin.key().map(key -> Entities.ofKey(key.digest())).orElse(Entities.NONE);
   }
 
   /** Checks whether the function changes nothing, and could be that of any caller. */
@@ -165,7 +168,7 @@ record UpdateRequest(
   }
 
   @Override
-  public boolean sharesFailureOf(ClusterCall.Request earlier) {
+  public boolean sharesFailureOf(ClusterCall.Arguments earlier) {
     return earlier instanceof UpdateRequest other
         && origin.key().equals(other.origin.key())
         && next.equals(other.next)
@@ -174,7 +177,7 @@ record UpdateRequest(
   }
 
   @Override
-  public boolean getsResultOf(ClusterCall.Request earlier) {
+  public boolean getsResultOf(ClusterCall.Arguments earlier) {
     return earlier instanceof UpdateRequest other
         && isUnchanged()
         && origin.key().equals(other.origin.key())
@@ -190,5 +193,23 @@ record UpdateRequest(
     return edited.isEmpty()
         ? hasOnlyRemoved || origin.mayBe(earlier.origin)
         : !remaining.isEmpty() && remaining.without(edited).isEmpty();
+  }
+
+  /**
+   * Returns the topics and users that this request has to complete: those of each call that it may
+   * repeat. No request shows that it removes a missing user, so any may repeat a call that has done
+   * nothing else.
+   */
+  Entities continues(PendingUpdate pending) {
+    Entities continued = edited;
+    Entities ofUnknownCalls = pending.entities();
+    for (Entities call : pending.calls()) {
+      ofUnknownCalls = ofUnknownCalls.without(call);
+      if (mayRepeat(call)
+          || (!call.users().isEmpty() && call.among(Entities.of(current)).isEmpty())) {
+        continued = continued.with(call);
+      }
+    }
+    return pending.entities().among(isUnchanged() ? continued.with(ofUnknownCalls) : continued);
   }
 }

@@ -25,7 +25,7 @@ public final class ServerPod implements ClusterNode {
   private static final int LINES = 20;
 
   private final TargetContext target;
-  private volatile ClusterPlan plan;
+
   private final KubernetesClient client;
   private final StoppedPods stopped;
   private final String namespace;
@@ -34,14 +34,9 @@ public final class ServerPod implements ClusterNode {
   private final int id;
 
   private ServerPod(
-      TargetContext target,
-      ClusterPlan plan,
-      StoppedPods stopped,
-      WorkloadPlan workload,
-      String name,
-      int id) {
+      TargetContext target, StoppedPods stopped, WorkloadPlan workload, String name, int id) {
     this.target = target;
-    this.plan = plan;
+
     this.client = target.client();
     this.stopped = stopped;
     this.namespace = workload.identity().namespace();
@@ -57,16 +52,9 @@ public final class ServerPod implements ClusterNode {
             workload -> {
               StoppedPods stopped = new StoppedPods(target, plan, workload);
               return workload.nodes().stream()
-                  .map(
-                      node ->
-                          new ServerPod(target, plan, stopped, workload, node.name(), node.id()));
+                  .map(node -> new ServerPod(target, stopped, workload, node.name(), node.id()));
             })
         .toList();
-  }
-
-  /** Sets a later plan that has the same nodes. */
-  public void updatePlan(ClusterPlan later) {
-    plan = later;
   }
 
   @Override
@@ -101,12 +89,12 @@ public final class ServerPod implements ClusterNode {
    */
   @Override
   public void start() {
-    Failures.run(target.cluster(), () -> stopped.start(name, id, plan));
+    Failures.run(target.cluster(), () -> stopped.start(name, id));
   }
 
   @Override
   public void stop() {
-    Failures.run(target.cluster(), () -> stopped.stop(name, null, plan));
+    Failures.run(target.cluster(), () -> stopped.stop(name, null));
   }
 
   /**
@@ -115,7 +103,7 @@ public final class ServerPod implements ClusterNode {
    */
   @Override
   public void kill() {
-    Failures.run(target.cluster(), () -> stopped.stop(name, 0L, plan));
+    Failures.run(target.cluster(), () -> stopped.stop(name, 0L));
   }
 
   /**

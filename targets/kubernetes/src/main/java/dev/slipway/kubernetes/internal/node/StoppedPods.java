@@ -10,10 +10,10 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.NotReadyException.NodeFailure;
 import dev.slipway.kubernetes.internal.access.DeletedTopicSettings;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
 import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.kubernetes.internal.session.HeldUpgrade;
@@ -21,11 +21,11 @@ import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.EndedPods;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
-import dev.slipway.kubernetes.render.OwnerObject;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.write.Request;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -58,19 +57,11 @@ final class StoppedPods {
   private static final String PURPOSE = "nodes stopped and started";
 
   private final TargetContext target;
-  private final ClusterPlan plan;
-  private final WorkloadPlan workload;
+  private final String cluster;
+  private final NodeRole role;
   private final KubernetesClient client;
   private final String namespace;
   private final String name;
-
-  /** A flag for ZooKeeper servers without volumes, which lose their data with their pods. */
-  private final boolean losesData;
-
-  private final int all;
-
-  /** The least number of running pods with which the workload can serve. */
-  private final int minRunning;
 
   private final Set<String> away = new HashSet<>();
   private @Nullable StatefulSet withheld;
@@ -78,52 +69,45 @@ final class StoppedPods {
 
   StoppedPods(TargetContext target, ClusterPlan plan, WorkloadPlan workload) {
     this.target = target;
-    this.plan = plan;
+    this.cluster = plan.name();
     this.client = target.client();
-    this.workload = workload;
+    this.role = workload.role();
     this.namespace = workload.identity().namespace();
     this.name = workload.name();
-    this.losesData =
-        workload.role() == NodeRole.ZOOKEEPER
-            && workload.asked().storage() instanceof StorageSpec.Ephemeral;
-    this.minRunning = workload.fewest();
-    this.all = workload.replicas();
   }
 
   /**
    * Stops a pod and waits until it is gone.
    *
    * @param grace the grace period in seconds; null for the one in the pod's specification
-   * @param current the plan that was deployed last
    * @throws ApplyException if another process is changing the cluster, or the pod's claim is being
    *     deleted
    * @throws NotReadyException if the pod does not stop in time
    */
-  synchronized void stop(String pod, @Nullable Long grace, ClusterPlan current) {
+  synchronized void stop(String pod, @Nullable Long grace) {
     runUnderLease(
         "Stop",
         "stop " + pod,
-        (call, tracker) -> {
+        Acceptance.deleting(object -> object instanceof Pod || object instanceof StatefulSet),
+        (call, current, tracker) -> {
           if (away.contains(pod)) {
             return;
           }
+          requireNode(pod, current);
           EndedPods ended = EndedPods.named(namespace, List.of(pod));
           call.writer()
               .requireKeptVolumes(List.of(grace != null && grace == 0 ? ended.forced() : ended));
           // Without this node, the cluster may be unable to record a change.
           try (KubernetesAccess access = new KubernetesAccess(call, current)) {
-            new DeletedTopicSettings(access).beforeStart(workload.role());
+            new DeletedTopicSettings(access).beforeStart(role);
           }
-          call.admission()
-              .accept(
-                  Acceptance.deleting(
-                      object -> object instanceof Pod || object instanceof StatefulSet));
+
           orphanPods(call.writer(), tracker);
           Pod there = pod(pod).get();
           if (there == null) {
             throw failure(pod, "can't be stopped", null);
           }
-          Ownership.requireOwn(plan.name(), there);
+          Ownership.requireOwn(cluster, there);
           away.add(pod);
           if (grace == null) {
             new BrokerShutdown(call.writer(), current, tracker).delete(there);
@@ -143,21 +127,44 @@ final class StoppedPods {
    *     specification since the pod was stopped
    * @throws NotReadyException if the pod does not start in time
    */
-  synchronized void start(String pod, int id, ClusterPlan current) {
+  synchronized void start(String pod, int id) {
     runUnderLease(
         "Start",
         "start " + pod,
-        (call, tracker) -> {
+        Acceptance.nothing(),
+        (call, current, tracker) -> {
           try (KubernetesAccess access = new KubernetesAccess(call, current)) {
             DeletedTopicSettings settings = new DeletedTopicSettings(access);
-            settings.beforeStart(workload.role());
-            start(pod, call.writer(), tracker);
-            settings.afterStart(workload.role(), id);
+            settings.beforeStart(role);
+            start(pod, requireNode(pod, current), call.writer(), tracker);
+            settings.afterStart(role, id);
           }
         });
   }
 
-  private void start(String pod, KubernetesWriter writer, ProgressTracker tracker) {
+  /** Returns the workload of a node, or throws if a deployment has removed the node. */
+  private WorkloadPlan requireNode(String pod, ClusterPlan current) {
+    return current
+        .workload(role)
+        .filter(any -> PodNames.nodes(current, role).contains(pod))
+        .orElseThrow(
+            () ->
+                new ApplyException(
+                    FailureCode.NOT_FOUND,
+                    "Cluster '"
+                        + cluster
+                        + "': a deployment has removed the node "
+                        + pod
+                        + "; nothing was changed\n  fix: get the present nodes from the deployment"));
+  }
+
+  private void start(
+      String pod, WorkloadPlan workload, KubernetesWriter writer, ProgressTracker tracker) {
+    // ZooKeeper servers without volumes lose their data with their pods.
+    boolean losesData =
+        role == NodeRole.ZOOKEEPER && workload.asked().storage() instanceof StorageSpec.Ephemeral;
+    int all = workload.replicas();
+    int minRunning = workload.fewest();
     ExemptNodes exempt = new ExemptNodes(writer, workload);
     boolean needed = losesData && away.contains(pod) && all - away.size() < minRunning;
     if (needed) {
@@ -181,30 +188,38 @@ final class StoppedPods {
    * @param step the description of the change. It is stored in the Lease, for the next process if
    *     this one is killed
    */
-  private void runUnderLease(
-      String action, String step, BiConsumer<TargetContext, ProgressTracker> change) {
+  private void runUnderLease(String action, String step, Acceptance consent, Change change) {
     TargetContext call = target.newCall();
+    Request request = call.request(PURPOSE).withSteps(List.of(step)).accepting(consent);
     HeldUpgrade.advising(
         call,
-        () -> {
-          ChangeEvent.of(action, call.cluster()).run(call, () -> runUnderLease(call, step, change));
+        () ->
+            ChangeEvent.around(
+                call,
+                () -> ChangeEvent.of(action, call.cluster()),
+                () -> run(call, request, change)));
+  }
+
+  private boolean run(TargetContext call, Request request, Change change) {
+    ProgressTracker tracker = call.begin();
+    return Call.withPlan(
+        call,
+        request,
+        tracker,
+        (locked, current) -> {
+          if (set().get() != null) {
+            // The StatefulSet exists, so all of its pods have been created again.
+            away.clear();
+            withheld = null;
+          }
+          change.run(locked, current, tracker);
           return true;
         });
   }
 
-  private void runUnderLease(
-      TargetContext call, String step, BiConsumer<TargetContext, ProgressTracker> change) {
-    ProgressTracker tracker = call.begin();
-    try (ClusterLease lease = call.lease(plan, PURPOSE)) {
-      lease.keep(List.of(step));
-      lease.takeInTurn(tracker);
-      if (set().get() != null) {
-        // The StatefulSet exists, so all of its pods have been created again.
-        away.clear();
-        withheld = null;
-      }
-      change.accept(call, tracker);
-    }
+  /** A change of pods, with the plan that is stored while the Lease is held. */
+  private interface Change {
+    void run(TargetContext call, ClusterPlan current, ProgressTracker tracker);
   }
 
   private void recreate(String pod, KubernetesWriter writer) {
@@ -235,7 +250,7 @@ final class StoppedPods {
       throw new ApplyException(
           FailureCode.CONCURRENT_CHANGE,
           "Cluster '"
-              + plan.name()
+              + cluster
               + "': another specification was deployed since nodes of "
               + name
               + " were stopped, and starting them would undo that deployment; nothing was"
@@ -243,17 +258,9 @@ final class StoppedPods {
     }
   }
 
-  /** Returns the deployed specification as the cluster stores it, to compare deployments. */
+  /** Returns an identifier of the stored specification, to compare deployments. */
   private String deployed() {
-    ConfigMap owner =
-        client
-            .configMaps()
-            .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
-            .withName(OwnerObject.name(plan.name()))
-            .get();
-    return owner == null || owner.getData() == null
-        ? ""
-        : owner.getData().getOrDefault(OwnerObject.SPEC, "");
+    return target.cluster().state(client).map(ClusterState::digest).orElse("");
   }
 
   static boolean runs(Pod pod) {
@@ -263,7 +270,7 @@ final class StoppedPods {
   private void orphanPods(KubernetesWriter writer, ProgressTracker tracker) {
     StatefulSet set = set().get();
     if (set != null) {
-      Ownership.requireOwn(plan.name(), set);
+      Ownership.requireOwn(cluster, set);
       withheld = set;
       deployed = deployed();
       writer.delete(set, DeletionPropagation.ORPHAN);

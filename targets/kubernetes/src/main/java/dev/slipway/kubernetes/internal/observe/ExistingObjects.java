@@ -4,6 +4,8 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.manifest.LightKinds;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.render.AliasTrace;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 public final class ExistingObjects {
   private final Map<String, HasMetadata> objects = new LinkedHashMap<>();
 
-  private final Map<String, Optional<ClusterSpec>> specs = new ConcurrentHashMap<>();
+  private final Map<String, Optional<ClusterState>> states = new ConcurrentHashMap<>();
 
   private final List<HasMetadata> replaced;
 
@@ -105,13 +107,14 @@ public final class ExistingObjects {
     return kinds;
   }
 
-  /**
-   * Returns the stored specification of a cluster. It is parsed once, since it can have thousands
-   * of topics.
-   */
-  Optional<ClusterSpec> spec(String cluster, ProviderSource providers) {
-    return specs.computeIfAbsent(
-        cluster, first -> DeployedSpec.of(cluster, all(ConfigMap.class), providers));
+  /** Returns the stored state of a cluster. */
+  public Optional<ClusterState> state(String cluster) {
+    return states.computeIfAbsent(cluster, first -> StateCodec.find(cluster, all(ConfigMap.class)));
+  }
+
+  /** Returns the stored specification with masked secrets; empty if it is missing or malformed. */
+  public Optional<ClusterSpec> spec(String cluster, ProviderSource providers) {
+    return state(cluster).flatMap(state -> state.maskedSpec(providers.json()));
   }
 
   /** Returns a copy without some objects, which a deployment deletes before it creates any. */

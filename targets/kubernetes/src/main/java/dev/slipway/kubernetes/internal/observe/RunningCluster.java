@@ -4,8 +4,12 @@ import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.FeatureVersion;
+import dev.slipway.kubernetes.internal.state.StateCodec;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.render.OwnerObject;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -18,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,26 +68,22 @@ record RunningCluster(
         throw e;
       }
     }
-    Optional<ConfigMap> owner =
-        DeployedSpec.owner(
+    Optional<ClusterState> owner =
+        StateCodec.find(
             spec.name(),
             found.stream().filter(ConfigMap.class::isInstance).map(ConfigMap.class::cast));
     return new RunningCluster(
-        owner,
-        owner.flatMap(kept -> DeployedSpec.of(kept, providers)),
+        owner.map(ClusterState::object),
+        owner.flatMap(kept -> kept.maskedSpec(providers.json())),
         owner.flatMap(
             kept ->
-                OwnerObject.clusterId(kept)
-                    .map(id -> new ClusterIds.Identity(id, OwnerObject.quorumMembers(kept)))),
-        noted(AnnotationKey.FEATURES, owner)
-            .flatMap(text -> BrokerProtocol.of(text).stream())
-            .findFirst(),
-        noted(AnnotationKey.SERVERS, owner).map(Integer::valueOf).collect(Collectors.toSet()),
+                OwnerObject.clusterId(kept.object())
+                    .map(
+                        id ->
+                            new ClusterIds.Identity(id, OwnerObject.quorumMembers(kept.object())))),
+        StateValues.of(owner).read(StateField.FEATURES).map(FeatureVersion::version),
+        StateValues.of(owner).read(StateField.SERVERS),
         BrokerConfigFiles.listeners(found));
-  }
-
-  private static Stream<String> noted(AnnotationKey note, Optional<ConfigMap> owner) {
-    return owner.map(note::of).stream().flatMap(Set::stream);
   }
 
   /** Returns the domain in the DNS names that the brokers advertise. */

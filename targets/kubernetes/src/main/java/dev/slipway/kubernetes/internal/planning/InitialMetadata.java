@@ -12,11 +12,12 @@ import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.image.SecretData;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.manifest.Labels;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.render.KubernetesRenderer;
@@ -132,7 +133,8 @@ public final class InitialMetadata {
   }
 
   private static Optional<ConfigMap> state(RenderedPlan rendered) {
-    return DeployedSpec.owner(rendered.plan().name(), rendered.objects(ConfigMap.class));
+    return StateCodec.find(rendered.plan().name(), rendered.objects(ConfigMap.class))
+        .map(ClusterState::object);
   }
 
   private static Optional<ClusterMetadata> read(ConfigMap state) {

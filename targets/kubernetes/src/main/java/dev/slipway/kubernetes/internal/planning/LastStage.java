@@ -5,55 +5,61 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationCopies;
 import dev.slipway.core.model.MigrationSpec;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StageDifference;
+import dev.slipway.kubernetes.internal.state.StateField;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Records how the last stage of a deployment differs from the one whose specification is stored. An
  * update after an interruption then continues to the specification that was requested.
  *
- * <p>Each word begins with the digest of its stage, so it counts only while that stage is stored.
+ * <p>Each difference has the digest of its stage, so it counts only while that stage is stored.
  */
 public final class LastStage {
   private LastStage() {}
 
   /** Records the differences of a stage before its specification is stored. */
-  public static void record(DesiredState stage, DeploymentAnnotations annotations) {
-    String prefix = DeployedSpec.digest(stage.rendered().state()) + ":";
-    Set<String> words = new TreeSet<>(annotations.read(AnnotationKey.LAST_STAGE));
-    words.removeIf(word -> word.startsWith(prefix));
+  public static void record(DesiredState stage, StateStore annotations) {
+    String digest = stage.rendered().state().digest();
+    Set<StageDifference> differences = new HashSet<>(annotations.read(StateField.LAST_STAGE));
+    differences.removeIf(difference -> difference.stage().equals(digest));
     Map<String, String> own = options(stage.plan().spec());
     options(stage.goal())
         .forEach(
             (option, value) -> {
               if (!value.equals(own.get(option))) {
-                words.add(prefix + option + "=" + value);
+                differences.add(new StageDifference(digest, option, value));
               }
             });
-    annotations.write(AnnotationKey.LAST_STAGE, words);
+    annotations.write(StateField.LAST_STAGE, differences);
   }
 
   /** Records the differences of the stored stage for a copy with other topics and users. */
-  public static void keepFor(ConfigMap copy, ConfigMap stored, DeploymentAnnotations annotations) {
-    Set<String> recorded = AnnotationKey.LAST_STAGE.of(stored);
-    if (recorded.isEmpty()) {
+  public static void keepFor(ClusterState copy, ClusterState stored, StateStore annotations) {
+    if (stored.read(StateField.LAST_STAGE).isEmpty()) {
       return;
     }
-    String prefix = DeployedSpec.digest(stored) + ":";
-    Set<String> words = new TreeSet<>();
-    for (String word : recorded) {
-      if (word.startsWith(prefix)) {
-        words.addAll(
-            List.of(word, DeployedSpec.digest(copy) + ":" + word.substring(prefix.length())));
-      }
+    Set<StageDifference> differences = new HashSet<>();
+    for (StageDifference own : differences(stored)) {
+      differences.addAll(
+          List.of(own, new StageDifference(copy.digest(), own.option(), own.value())));
     }
-    annotations.write(AnnotationKey.LAST_STAGE, words);
+    annotations.write(StateField.LAST_STAGE, differences);
+  }
+
+  /** Returns the differences of the stage that a state has, ordered by their options. */
+  private static List<StageDifference> differences(ClusterState state) {
+    String digest = state.digest();
+    return state.read(StateField.LAST_STAGE).stream()
+        .filter(difference -> difference.stage().equals(digest))
+        .sorted(Comparator.comparing(StageDifference::option))
+        .toList();
   }
 
   /** Returns the options in which stages can differ. */
@@ -72,14 +78,10 @@ public final class LastStage {
   }
 
   /** Returns the specification of the last stage, which is the stored one unless stages remain. */
-  public static ClusterSpec of(ConfigMap state, ClusterSpec stored) {
-    String prefix = DeployedSpec.digest(state) + ":";
+  public static ClusterSpec of(ClusterState state, ClusterSpec stored) {
     ClusterSpec spec = stored;
-    for (String word : new TreeSet<>(AnnotationKey.LAST_STAGE.of(state))) {
-      if (word.startsWith(prefix)) {
-        String[] option = word.substring(prefix.length()).split("=", 2);
-        spec = with(spec, option[0], option[1]);
-      }
+    for (StageDifference difference : differences(state)) {
+      spec = with(spec, difference.option(), difference.value());
     }
     return spec;
   }

@@ -15,14 +15,14 @@ import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.FactsReader;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.observe.StateReader;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import dev.slipway.kubernetes.manifest.Labels;
-import dev.slipway.kubernetes.render.OwnerObject;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,21 +135,17 @@ public final class MigrationPlanner implements StagedChange {
   }
 
   private boolean isFinalized() {
-    ConfigMap owner =
-        target
-            .client()
-            .configMaps()
-            .inNamespace(spec.namespaces().kafka())
-            .withName(OwnerObject.name(spec.name()))
-            .get();
-    return owner != null && !DeploymentAnnotations.AnnotationKey.MIGRATED.of(owner).isEmpty();
+    return StateValues.of(ClusterRef.of(spec).state(target.client())).read(StateField.MIGRATED);
   }
 
   private Optional<KraftMigration> migration(KubernetesFacts facts) {
     return facts
         .deployed()
         .filter(masked -> KraftMigration.isBetween(masked, spec))
-        .flatMap(masked -> DeployedSpec.read(target, spec.name(), spec.namespaces().kafka()))
+        .flatMap(
+            masked ->
+                new StateReader(target)
+                    .spec(new ClusterRef(spec.name(), spec.namespaces().kafka())))
         .map(
             deployed ->
                 new KraftMigration(

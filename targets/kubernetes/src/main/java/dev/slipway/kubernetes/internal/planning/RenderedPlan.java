@@ -2,8 +2,9 @@ package dev.slipway.kubernetes.internal.planning;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.session.Ownership;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.manifest.Manifests;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
@@ -60,9 +61,9 @@ public record RenderedPlan(ClusterPlan plan, Manifests manifests, List<HasMetada
                     .orElseThrow());
   }
 
-  /** Returns the state ConfigMap. */
-  public ConfigMap state() {
-    return DeployedSpec.owner(plan.name(), objects(ConfigMap.class)).orElseThrow();
+  /** Returns the state that a deployment of this plan stores. */
+  public ClusterState state() {
+    return StateCodec.find(plan.name(), objects(ConfigMap.class)).orElseThrow();
   }
 
   /** Returns a copy in which these objects replace those of the same kind and name. */

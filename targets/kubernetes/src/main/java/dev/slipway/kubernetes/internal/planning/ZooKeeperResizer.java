@@ -12,8 +12,8 @@ import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -113,25 +113,23 @@ public final class ZooKeeperResizer implements StagedChange {
   }
 
   /** Records the new number of servers before any server is configured with it. */
-  public static void begin(
-      ClusterSpec stage, Optional<ClusterSpec> deployed, DeploymentAnnotations notes) {
+  public static void begin(ClusterSpec stage, Optional<ClusterSpec> deployed, StateStore notes) {
     number(stage)
         .ifPresent(
             next -> {
-              Set<Integer> noted =
-                  notes.read(AnnotationKey.SERVERS).stream().map(Integer::valueOf).collect(toSet());
+              Set<Integer> noted = notes.read(StateField.SERVERS);
               recordSizes(
                   Stream.concat(known(noted, deployed, next).stream(), Stream.of(next)), notes);
             });
   }
 
   /** Records that all servers are configured with the same number. */
-  public static void end(ClusterSpec stage, DeploymentAnnotations notes) {
+  public static void end(ClusterSpec stage, StateStore notes) {
     recordSizes(number(stage).stream(), notes);
   }
 
-  private static void recordSizes(Stream<Integer> numbers, DeploymentAnnotations notes) {
-    notes.write(AnnotationKey.SERVERS, numbers.map(String::valueOf).collect(toSet()));
+  private static void recordSizes(Stream<Integer> numbers, StateStore notes) {
+    notes.write(StateField.SERVERS, numbers.collect(toSet()));
   }
 
   /** Checks whether a stage differs from the final specification only in the quorum. */

@@ -5,12 +5,10 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.QuorumPlan;
 import dev.slipway.core.plan.WorkloadPlan;
 import dev.slipway.core.problem.FailureCode;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.manifest.Labels;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -39,7 +37,7 @@ final class UnknownVolumeCheck {
   static boolean isNeeded(RenderedPlan rendered, ExistingObjects observed) {
     ClusterPlan plan = rendered.plan();
     return plan.quorum() instanceof QuorumPlan.Kraft
-        && DeployedSpec.owner(plan.name(), observed.all(ConfigMap.class)).isEmpty()
+        && observed.state(plan.name()).isEmpty()
         && !templates(rendered).isEmpty();
   }
 

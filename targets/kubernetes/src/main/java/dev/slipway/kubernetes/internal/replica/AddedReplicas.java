@@ -11,9 +11,9 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.replica.MissingReplicas;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,12 +47,12 @@ public record AddedReplicas(
     if (moves.isEmpty()) {
       return Set.of();
     }
-    Set<String> noted = new TreeSet<>(throttle.annotations().read(AnnotationKey.ADDED_REPLICAS));
+    Set<String> noted = new TreeSet<>(throttle.annotations().read(StateField.ADDED_REPLICAS));
     moves.forEach(partition -> noted.add(partition.topic()));
     plan.topics().stream()
         .filter(TopicPlan::replicasAsked)
         .forEach(topic -> noted.remove(topic.name()));
-    throttle.annotations().write(AnnotationKey.ADDED_REPLICAS, noted);
+    throttle.annotations().write(StateField.ADDED_REPLICAS, noted);
     throttle.place(
         replicas,
         moves,
@@ -73,9 +73,7 @@ public record AddedReplicas(
       List<PartitionReplicas> present, Map<Integer, String> brokers, boolean growsFromOneBroker) {
     MissingReplicas missing =
         MissingReplicas.of(
-            plan,
-            growsFromOneBroker
-                || !throttle.annotations().read(AnnotationKey.FROM_ONE_BROKER).isEmpty());
+            plan, growsFromOneBroker || throttle.annotations().read(StateField.FROM_ONE_BROKER));
     UpdateScope scope = throttle.annotations().admission().updateScope();
     // Settings are slow to read, and a topic's own minimum can only save it replicas.
     List<String> candidates =

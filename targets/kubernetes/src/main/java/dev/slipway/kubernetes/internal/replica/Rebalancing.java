@@ -2,6 +2,7 @@ package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
@@ -9,15 +10,16 @@ import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.SecondCopy;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Distributes partitions evenly over the brokers. The Lease prevents other changes meanwhile. */
 public final class Rebalancing {
@@ -36,19 +38,23 @@ public final class Rebalancing {
   }
 
   /** Moves the partitions, and returns when all replicas are in sync. */
-  public static void run(TargetContext target, KubernetesAccess access) {
-    Rebalancing rebalancing =
-        new Rebalancing(access, target.begin(), ReplicationThrottle.of(target, access.plan()));
-    try (ClusterLease lease = target.lease(access.plan(), PURPOSE);
-        RequestExecutor requests = new RequestExecutor()) {
-      lease.keep(List.of(PURPOSE));
-      lease.takeInTurn(rebalancing.tracker);
-      DeploymentAnnotations notes = rebalancing.throttle.annotations();
-      target
-          .admission()
-          .accept(TemporaryReplicas.removal(() -> notes.read(AnnotationKey.SECOND_COPIES)));
-      requests.run(rebalancing::move);
-    }
+  public static void run(TargetContext target) {
+    ProgressTracker tracker = target.begin();
+    Call.run(
+        target,
+        target.request(PURPOSE).withSteps(List.of(PURPOSE)),
+        tracker,
+        locked -> {
+          ClusterPlan plan = locked.plan();
+          Set<SecondCopy> copies = locked.target().state().read(StateField.SECOND_COPIES);
+          TargetContext call =
+              locked.target(locked.request().accepting(TemporaryReplicas.removal(() -> copies)));
+          try (KubernetesAccess access = new KubernetesAccess(call, plan);
+              RequestExecutor requests = new RequestExecutor()) {
+            requests.run(new Rebalancing(access, tracker, ReplicationThrottle.of(call))::move);
+          }
+          return true;
+        });
   }
 
   private void move() {

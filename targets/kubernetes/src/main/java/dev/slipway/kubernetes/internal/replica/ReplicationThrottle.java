@@ -1,14 +1,13 @@
 package dev.slipway.kubernetes.internal.replica;
 
 import dev.slipway.core.model.DataSize;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +24,10 @@ import java.util.stream.Collectors;
  * @param perSecond the limit for each broker; empty if there is none
  * @param annotations the annotations that contain the throttled topics
  */
-public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnotations annotations) {
+public record ReplicationThrottle(Optional<DataSize> perSecond, StateStore annotations) {
   /** Returns the throttle that is configured for the target. */
-  public static ReplicationThrottle of(TargetContext target, ClusterPlan plan) {
-    return new ReplicationThrottle(
-        target.options().transition().replicationRate(), new DeploymentAnnotations(target, plan));
+  public static ReplicationThrottle of(TargetContext target) {
+    return new ReplicationThrottle(target.options().transition().replicationRate(), target.state());
   }
 
   /**
@@ -69,14 +67,14 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
    * {@linkplain #lift lifted}. Without a limit, it only lifts the earlier throttle.
    */
   public void set(ReplicaAdmin replicas, Collection<String> topics) {
-    Set<String> throttled = new TreeSet<>(annotations.read(AnnotationKey.THROTTLED));
+    Set<String> throttled = new TreeSet<>(annotations.read(StateField.THROTTLED));
     if (perSecond.isEmpty()) {
       lift(replicas, throttled);
       return;
     }
     throttled.addAll(topics);
     if (!throttled.isEmpty()) {
-      annotations.write(AnnotationKey.THROTTLED, throttled);
+      annotations.write(StateField.THROTTLED, throttled);
       replicas.throttle(throttled, perSecond.get().bytes());
     }
   }
@@ -90,11 +88,11 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
    */
   public void keepOnly(ClusterAdmin admin, Set<String> own, Set<String> moved, Runnable sending) {
     if (perSecond.isPresent() && !moved.isEmpty()) {
-      annotations.add(AnnotationKey.THROTTLED, moved);
+      annotations.add(StateField.THROTTLED, moved);
       admin.replicas().throttle(moved, perSecond.get().bytes());
     }
     sending.run();
-    Set<String> others = new TreeSet<>(annotations.read(AnnotationKey.THROTTLED));
+    Set<String> others = new TreeSet<>(annotations.read(StateField.THROTTLED));
     Set<String> ended = new TreeSet<>(others);
     ended.retainAll(own);
     others.removeAll(own);
@@ -109,23 +107,23 @@ public record ReplicationThrottle(Optional<DataSize> perSecond, DeploymentAnnota
               Optional.empty());
       admin.configureTopics(
           ended.stream().collect(Collectors.toMap(topic -> topic, topic -> none)));
-      annotations.write(AnnotationKey.THROTTLED, others);
+      annotations.write(StateField.THROTTLED, others);
     }
   }
 
   public boolean isRecorded() {
-    return !annotations.read(AnnotationKey.THROTTLED).isEmpty();
+    return !annotations.read(StateField.THROTTLED).isEmpty();
   }
 
   /** Removes the recorded throttle, if there is one. */
   public void lift(ReplicaAdmin replicas) {
-    lift(replicas, annotations.read(AnnotationKey.THROTTLED));
+    lift(replicas, annotations.read(StateField.THROTTLED));
   }
 
   private void lift(ReplicaAdmin replicas, Set<String> throttled) {
     if (!throttled.isEmpty()) {
       replicas.unthrottle(throttled);
-      annotations.write(AnnotationKey.THROTTLED, Set.of());
+      annotations.write(StateField.THROTTLED, Set.of());
     }
   }
 }

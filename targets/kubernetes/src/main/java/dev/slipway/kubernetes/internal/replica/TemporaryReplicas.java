@@ -5,15 +5,15 @@ import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.core.replica.ReplicaSpread;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.setting.SecondCopies;
+import dev.slipway.kubernetes.internal.state.SecondCopy;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -49,9 +49,11 @@ public record TemporaryReplicas(
     if (alone.isEmpty()) {
       return;
     }
-    Set<String> noted = new TreeSet<>(throttle.annotations().read(AnnotationKey.SECOND_COPIES));
-    alone.stream().map(SecondCopies::word).forEach(noted::add);
-    throttle.annotations().write(AnnotationKey.SECOND_COPIES, noted);
+    throttle
+        .annotations()
+        .add(
+            StateField.SECOND_COPIES,
+            alone.stream().map(SecondCopies::of).collect(Collectors.toSet()));
     Map<String, Integer> two =
         alone.stream()
             .map(PartitionReplicas::topic)
@@ -80,7 +82,7 @@ public record TemporaryReplicas(
 
   /** Returns the partitions that have a temporary replica, each without it. */
   public List<PartitionReplicas> existing() {
-    Set<String> noted = throttle.annotations().read(AnnotationKey.SECOND_COPIES);
+    Set<SecondCopy> noted = throttle.annotations().read(StateField.SECOND_COPIES);
     return noted.isEmpty()
         ? List.of()
         : replicas.assignments().stream()
@@ -89,18 +91,18 @@ public record TemporaryReplicas(
   }
 
   /** Returns the acceptance of {@link #remove}, for the topics that are recorded by then. */
-  public static Acceptance removal(Supplier<Set<String>> noted) {
+  public static Acceptance removal(Supplier<Set<SecondCopy>> noted) {
     return Acceptance.changing(
         delta ->
             delta.path().equals(Subject.Topic.REPLICAS)
                 && delta.after().equals(Optional.of("1"))
                 && noted.get().stream()
-                    .anyMatch(word -> word.startsWith(delta.subject().name() + "/")));
+                    .anyMatch(copy -> copy.topic().equals(delta.subject().name())));
   }
 
   /** Removes the temporary replicas, except where the replicas were changed meanwhile. */
   public void remove() {
-    if (throttle.annotations().read(AnnotationKey.SECOND_COPIES).isEmpty()) {
+    if (throttle.annotations().read(StateField.SECOND_COPIES).isEmpty()) {
       return;
     }
     List<PartitionReplicas> moves = existing();
@@ -112,12 +114,12 @@ public record TemporaryReplicas(
             tracker.report(
                 "restart",
                 "removing temporary replicas: " + Quantities.count(left, "partition") + " left"));
-    throttle.annotations().write(AnnotationKey.SECOND_COPIES, Set.of());
+    throttle.annotations().write(StateField.SECOND_COPIES, Set.of());
   }
 
   /** Returns the partitions without temporary replicas. */
   public List<PartitionReplicas> asBefore(List<PartitionReplicas> partitions) {
-    Set<String> noted = throttle.annotations().read(AnnotationKey.SECOND_COPIES);
+    Set<SecondCopy> noted = throttle.annotations().read(StateField.SECOND_COPIES);
     return partitions.stream()
         .map(partition -> SecondCopies.alone(partition, noted).orElse(partition))
         .toList();

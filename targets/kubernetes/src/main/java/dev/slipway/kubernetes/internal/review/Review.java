@@ -13,6 +13,7 @@ import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.change.OptionChanges;
+import dev.slipway.kubernetes.internal.consent.StoredApprovals;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
@@ -21,11 +22,11 @@ import dev.slipway.kubernetes.internal.image.PatchRecord;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.Stage;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.step.ClusterInspection;
 import dev.slipway.kubernetes.internal.step.DeploymentSteps;
 import dev.slipway.kubernetes.internal.step.Preconditions;
@@ -33,6 +34,7 @@ import dev.slipway.kubernetes.internal.step.Work;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,10 +71,10 @@ public final class Review {
   }
 
   /** Returns the changes of a cluster, with those that would be refused. */
-  public static ChangeSet of(
-      TargetContext target, Preconditions preconditions, ClusterInspection cluster) {
+  public static ChangeSet of(ClusterInspection cluster) {
+    Preconditions preconditions = new Preconditions(cluster.context());
     preconditions.requireComparable(cluster);
-    return new Review(target, cluster).changes(preconditions);
+    return new Review(cluster.context().target(), cluster).changes(preconditions);
   }
 
   private ChangeSet changes(Preconditions preconditions) {
@@ -82,16 +84,17 @@ public final class Review {
             ? List.of()
             : withRefusals(work.steps(), preconditions.refusals(cluster));
     List<Stage> stages = stage.remaining(!own.isEmpty());
-    List<ChangeStep> all = stage.withStages(own);
-    if (all.isEmpty()) {
-      all = completion();
-    }
+    List<ChangeStep> staged = stage.withStages(own);
+    List<ChangeStep> all = staged.isEmpty() ? completion() : staged;
     Optional<SpecChanges> options =
         deployed.map(
             before -> new SpecChanges(before.spec(), goal.spec(), target.providers().json()));
     boolean isNew = cluster.running().isEmpty();
     List<ChangeRisk> risks = isNew ? List.of() : risks(work, options, stages);
     List<NotCompared> notCompared = cluster.notCompared();
+    List<ChangeRisk> unspecified =
+        cluster.requested().unspecified(risks, cluster::rotatedPasswords);
+    ChangeSet.Consent consent = consent(risks, unspecified);
     return new ChangeSet(
         all,
         options
@@ -101,14 +104,30 @@ public final class Review {
         restarts(work, stages),
         risks,
         notCompared,
-        approval(all) + (notCompared.stream().anyMatch(NotCompared::isFailure) ? PARTIAL : ""),
+        // The rest of an approved change has its approval, also while pods are still starting.
+        consent.begunApprovals().stream()
+            .min(Comparator.naturalOrder())
+            .orElseGet(
+                () ->
+                    (isNew ? approvalOfNewCluster(all) : approval(all, !unspecified.isEmpty()))
+                        + (notCompared.stream().anyMatch(NotCompared::isFailure) ? PARTIAL : "")),
         // The plan after a migration also has the errors that its phases have made obsolete.
         target
             .skipped()
             .after(
                 goal.warnings().stream()
                     .filter(problem -> problem.severity() == Severity.WARNING)
-                    .toList()));
+                    .toList()),
+        consent);
+  }
+
+  private ChangeSet.Consent consent(List<ChangeRisk> risks, List<ChangeRisk> unspecified) {
+    List<String> end =
+        Stream.concat(Stream.of(cluster.renderedGoal().state().digest()), patches()).toList();
+    return new ChangeSet.Consent(
+        cluster.requested().unrequested(risks, cluster::rotatedPasswords),
+        target.skipped().kept(),
+        Optional.of(StoredApprovals.of(end, cluster.state(), risks, unspecified)));
   }
 
   /** Returns the step for an interrupted call that has left only its records. */
@@ -117,10 +136,10 @@ public final class Review {
     return cluster.state().stream()
         .filter(
             state ->
-                hasAllTopics
-                    ? DeploymentAnnotations.isUnfinished(state)
-                    : !AnnotationKey.UNFINISHED.of(state).isEmpty())
-        .map(state -> ChangeItem.of(Action.PATCH, state, ChangeReason.INTERRUPTED_CHANGE.of()))
+                hasAllTopics ? state.isUnfinished() : state.read(StateField.UNFINISHED).isPresent())
+        .map(
+            state ->
+                ChangeItem.of(Action.PATCH, state.object(), ChangeReason.INTERRUPTED_CHANGE.of()))
         .map(change -> new ChangeStep(Step.Kind.OBJECTS, "", List.of(change)))
         .toList();
   }
@@ -163,6 +182,7 @@ public final class Review {
                             work.inKafka(),
                             cluster.riskContext()))
                 .orElseGet(() -> DeltaRisks.of(work.inKafka(), cluster.riskContext())));
+    risks.addAll(cluster.requested().ofRestoredAcls(work.inKafka()));
     Set<RiskCode> known = new HashSet<>();
     // Several stages can have the same risk.
     Stream.concat(work.risks().stream(), stages.stream().flatMap(next -> next.risks().stream()))
@@ -215,22 +235,62 @@ public final class Review {
   }
 
   /** Returns a digest of the steps, of both specifications, and of the objects. */
-  private String approval(List<ChangeStep> steps) {
+  private String approval(List<ChangeStep> steps, boolean undoesManualChanges) {
     return ChangeDigest.of(
         Stream.of(
                 Stream.of(goal.spec()).map(target.providers().json()::write),
                 deployed.stream().map(before -> target.providers().json().write(before.spec())),
                 difference.observed().all(StatefulSet.class).map(set -> set.getMetadata().getUid()),
-                difference.objects().keySet().stream().flatMap(this::content))
+                difference.objects().keySet().stream().flatMap(this::content),
+                // The same manual change can recur, but each deployment writes the state.
+                cluster
+                    .state()
+                    .filter(any -> undoesManualChanges)
+                    .map(ClusterState::version)
+                    .stream())
             .flatMap(texts -> texts),
         steps);
   }
 
-  /** Returns the digest of an object. A new cluster gets a random id, so only its patches count. */
+  /**
+   * Returns the digest of an object. Without a state, the cluster may get a random id, so only its
+   * patches count.
+   */
   private Stream<String> content(HasMetadata object) {
-    if (deployed.isPresent()) {
-      return Stream.of(object.getMetadata().getAnnotations().get(Ownership.APPLIED));
-    }
+    return deployed.isPresent()
+        ? Stream.of(object.getMetadata().getAnnotations().get(Ownership.APPLIED))
+        : patches(object);
+  }
+
+  /**
+   * Returns the digest of the goal of a new cluster, and of what it removes or refuses. It stays
+   * the same while objects are created, since no state can store the approval until then.
+   */
+  private String approvalOfNewCluster(List<ChangeStep> steps) {
+    return ChangeDigest.of(
+        Stream.concat(Stream.of(target.providers().json().write(goal.spec())), patches()),
+        steps.stream()
+            .map(
+                step ->
+                    new ChangeStep(
+                        step.kind(),
+                        step.subject(),
+                        step.changes().stream()
+                            .filter(
+                                change ->
+                                    change.action() == Action.REMOVE
+                                        || change.action() == Action.REFUSE)
+                            .toList()))
+            .filter(step -> !step.changes().isEmpty())
+            .toList());
+  }
+
+  /** Returns the values that patches set in the objects of the goal. */
+  private Stream<String> patches() {
+    return cluster.renderedGoal().objects().stream().flatMap(this::patches).distinct().sorted();
+  }
+
+  private Stream<String> patches(HasMetadata object) {
     Optional<String> id =
         goal.quorum().find(QuorumPlan.Kraft.class).flatMap(QuorumPlan.Kraft::clusterId);
     return PatchRecord.values(object, target.providers().serialization()).stream()

@@ -18,6 +18,7 @@ public enum RiskCode {
   REMOVED_PERMISSIONS(Risk.Kind.INTERRUPTS_CLIENTS, "permissions are removed"),
   WIDER_ACCESS(Risk.Kind.WEAKENS_SECURITY, "more clients may get access"),
   REMOVED_DENY_ACLS(Risk.Kind.WEAKENS_SECURITY, "DENY ACLs are removed"),
+  RESTORED_ACLS(Risk.Kind.WEAKENS_SECURITY, "ACLs that were removed by hand are restored"),
   ADDED_WIDE_ACLS(
       Risk.Kind.WEAKENS_SECURITY, "ACLs with a wildcard or for the whole cluster are added"),
   FINALIZED_UPGRADE(
@@ -52,6 +53,10 @@ public enum RiskCode {
   MISSING_TOPICS(
       Risk.Kind.INTERRUPTS_CLIENTS,
       "the only %s restarts and has no volume, so all topics are lost",
+      false),
+  NEW_CA(
+      Risk.Kind.INTERRUPTS_CLIENTS,
+      "the CA is lost, so clients need the certificates of a new CA",
       false),
   ONLY_BROKER_RESTARTS(Risk.Kind.INTERRUPTS_CLIENTS, "the only broker restarts", false),
   STOPPED_BROKERS(Risk.Kind.INTERRUPTS_CLIENTS, "all brokers stop", false),

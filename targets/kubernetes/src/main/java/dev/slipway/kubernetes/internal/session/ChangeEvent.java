@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.session;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
+import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.render.OwnerObject;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
@@ -134,8 +135,8 @@ public record ChangeEvent(String action, String kind, String name) {
     Optional<? extends HasMetadata> object =
         kind.equals(CONFIG_MAP)
             ? target
-                .annotationCache()
-                .last()
+                .lockedState()
+                .map(ClusterState::object)
                 .or(
                     () ->
                         Optional.ofNullable(

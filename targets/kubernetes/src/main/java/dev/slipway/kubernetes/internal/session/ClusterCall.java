@@ -73,16 +73,16 @@ public final class ClusterCall {
   private record Key(
       KubernetesClient client, ClusterRef cluster, Kind kind, Optional<ClusterCall> update) {}
 
-  /** The request of an update. Different callers can have requests with equal results. */
-  public interface Request {
+  /** The arguments of an update. Different callers can have requests with equal results. */
+  public interface Arguments {
 
     /** Checks whether this request would fail like an earlier one. */
-    boolean sharesFailureOf(Request earlier);
+    boolean sharesFailureOf(Arguments earlier);
 
     /**
      * Checks whether this is the repetition of an earlier request, whose change is still in force.
      */
-    boolean getsResultOf(Request earlier);
+    boolean getsResultOf(Arguments earlier);
   }
 
   public static <T> T run(TargetContext target, Function<ClusterCall, T> work) {
@@ -166,7 +166,7 @@ public final class ClusterCall {
    *     is outdated.
    */
   @SuppressWarnings("unchecked") // A request repeats only one with a result of the same type.
-  public <T> T update(Request arguments, boolean isComplete, Supplier<T> work) {
+  public <T> T update(Arguments arguments, boolean isComplete, Supplier<T> work) {
     Key own = new Key(target.options().client(), target.cluster(), Kind.UPDATE, Optional.of(this));
     begin(arguments);
     for (Map.Entry<Key, ClusterCall> entry : Map.copyOf(CONTINUING).entrySet()) {
@@ -186,22 +186,22 @@ public final class ClusterCall {
    * Waits for the continuing updates that this call may repeat. They may be those of other callers,
    * so an interruption of this call doesn't cancel them.
    */
-  public void awaitUpdates(Predicate<Request> isRepeated) {
+  public void awaitUpdates(Predicate<Arguments> isRepeated) {
     Map.copyOf(CONTINUING)
         .forEach(
             (of, earlier) -> {
               if (of.client().equals(target.options().client())
                   && of.cluster().equals(target.cluster())
-                  && earlier.request.get(0) instanceof Request own
+                  && earlier.request.get(0) instanceof Arguments own
                   && isRepeated.test(own)) {
                 await(earlier.ended, Deadline.never());
               }
             });
   }
 
-  private boolean hasOutcomeFor(ClusterCall later, Request arguments, boolean isComplete) {
+  private boolean hasOutcomeFor(ClusterCall later, Arguments arguments, boolean isComplete) {
     return outcome.isDone()
-        && request.get(0) instanceof Request own
+        && request.get(0) instanceof Arguments own
         && request.subList(1, request.size()).equals(later.request.subList(1, request.size()))
         && (outcome.isCompletedExceptionally()
             ? arguments.sharesFailureOf(own)

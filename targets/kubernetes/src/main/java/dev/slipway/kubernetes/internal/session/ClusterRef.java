@@ -4,8 +4,9 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StateCodec;
 import dev.slipway.kubernetes.render.OwnerObject;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -32,10 +33,11 @@ public record ClusterRef(String name, String namespace) {
     return new ClusterRef(name, namespace);
   }
 
-  /** Reads the state ConfigMap. */
-  public Optional<ConfigMap> state(KubernetesClient client) {
+  /** Reads the stored state. */
+  public Optional<ClusterState> state(KubernetesClient client) {
     return Optional.ofNullable(
-        client.configMaps().inNamespace(namespace).withName(OwnerObject.name(name)).get());
+            client.configMaps().inNamespace(namespace).withName(OwnerObject.name(name)).get())
+        .map(StateCodec::read);
   }
 
   public ApplyException notFound() {

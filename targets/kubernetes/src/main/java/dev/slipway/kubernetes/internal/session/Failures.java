@@ -34,7 +34,7 @@ public final class Failures {
   }
 
   /** Returns the exception for the caller. Wrong arguments and the caller's own exceptions stay. */
-  static RuntimeException translate(ClusterRef cluster, RuntimeException failure) {
+  public static RuntimeException translate(ClusterRef cluster, RuntimeException failure) {
     if (Thread.currentThread().isInterrupted()) {
       return failure instanceof ProvisioningException own && own.code() == FailureCode.INTERRUPTED
           ? own

@@ -7,8 +7,9 @@ import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.problem.Severity;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +28,40 @@ public final class HeldUpgrade {
 
   private HeldUpgrade() {}
 
-  /** Returns the line that follows advice; empty if nothing is held. */
-  public static String line(Optional<ConfigMap> state) {
+  /**
+   * Returns a context that holds before finalizing if the target keeps the hold that a state has.
+   */
+  public static TargetContext keeping(TargetContext target, Optional<ClusterState> state) {
+    return target.options().transition().keepsHold() && StateValues.of(state).read(StateField.HELD)
+        ? holding(target)
+        : target;
+  }
+
+  /** Returns a context that holds before finalizing. */
+  public static TargetContext holding(TargetContext target) {
+    return target.with(
+        target.options().with(target.options().transition().holdingBeforeFinalizing()));
+  }
+
+  /** Returns the warning for a call that keeps a stored hold. */
+  public static Problem kept() {
+    return new Problem(
+        ProblemCode.PART_SKIPPED,
+        Severity.WARNING,
+        "kafka.version",
+        "",
+        FINDING + " This call keeps the hold.",
+        "only if the former version or ZooKeeper is no longer needed, deploy without keepHold()");
+  }
+
+  /**
+   * Returns the line that follows advice; empty if nothing is held, or if the target keeps the
+   * hold.
+   */
+  public static String line(TargetContext target, Optional<ClusterState> state) {
     return state
-        .filter(read -> !AnnotationKey.HELD.of(read).isEmpty())
+        .filter(any -> !target.options().transition().keepsHold())
+        .filter(read -> read.read(StateField.HELD))
         .map(held -> "\n  " + FINDING + " If you deploy, " + FIX + ".")
         .orElse("");
   }
@@ -93,7 +124,7 @@ public final class HeldUpgrade {
     try {
       return target.cluster().equals(ClusterRef.NONE)
           ? ""
-          : line(target.cluster().state(target.client()));
+          : line(target, target.cluster().state(target.client()));
     } catch (KubernetesClientException | ProvisioningException unreadable) {
       // A deployment couldn't read the state either.
       return "";

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://pkg.go.dev/k8s.io/client-go/tools/leaderelection">client-go: package
  *     leaderelection, which expires Leases likewise</a>
  */
-final class LeaseRenewals {
+public final class LeaseRenewals {
+  /** The duration of the Leases that Slipway takes. */
+  public static final Duration LENGTH = Duration.ofSeconds(15);
+
   private @Nullable String holder;
   private @Nullable ZonedDateTime renewed;
   private Stopwatch seen = Stopwatch.start();
@@ -30,7 +34,7 @@ final class LeaseRenewals {
   private Instant serverTime = Instant.EPOCH;
   private Stopwatch sinceServerTime = Stopwatch.start();
 
-  synchronized void setServerTime(Instant now) {
+  public synchronized void setServerTime(Instant now) {
     serverTime = now;
     sinceServerTime = Stopwatch.start();
   }
@@ -50,11 +54,11 @@ final class LeaseRenewals {
         List.of(
             Duration.between(
                 written.get().plusSeconds(1), serverTime.plus(sinceServerTime.elapsed())),
-            Duration.between(renewed, LeaseFields.now())));
+            Duration.between(renewed, ZonedDateTime.now(ZoneOffset.UTC))));
   }
 
   /** Returns the time until the Lease expires unless it is renewed; zero if it has expired. */
-  synchronized Duration untilExpiry(Lease lease) {
+  public synchronized Duration untilExpiry(Lease lease) {
     observe(lease.getSpec());
     Duration left =
         duration(lease.getSpec()).minus(Collections.max(List.of(seen.elapsed(), age(lease))));
@@ -62,7 +66,7 @@ final class LeaseRenewals {
   }
 
   /** Checks whether the holder has renewed the Lease since this process first saw it. */
-  synchronized boolean isRenewed(Lease lease) {
+  public synchronized boolean isRenewed(Lease lease) {
     observe(lease.getSpec());
     return renewedSince;
   }
@@ -79,6 +83,6 @@ final class LeaseRenewals {
 
   private static Duration duration(LeaseSpec lease) {
     Integer seconds = lease.getLeaseDurationSeconds();
-    return seconds == null ? ClusterLease.LENGTH : Duration.ofSeconds(seconds);
+    return seconds == null ? LENGTH : Duration.ofSeconds(seconds);
   }
 }

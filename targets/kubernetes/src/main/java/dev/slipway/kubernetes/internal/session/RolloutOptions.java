@@ -1,7 +1,9 @@
 package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.model.DataSize;
+import dev.slipway.kubernetes.internal.write.UndoneChanges;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,8 @@ import java.util.Optional;
  *     move; empty for no limit
  * @param discardsDifferences true if a migration or its rollback goes on although the stores differ
  * @param takesOver true if the deployment is part of a takeover
+ * @param keepsHold true if a deployment holds before finalizing while the cluster has a stored hold
+ * @param undone the topics and users whose manual changes are undone
  */
 public record RolloutOptions(
     Duration keepOld,
@@ -22,26 +26,43 @@ public record RolloutOptions(
     boolean holdsBeforeFinalizing,
     Optional<DataSize> replicationRate,
     boolean discardsDifferences,
-    boolean takesOver) {
+    boolean takesOver,
+    boolean keepsHold,
+    UndoneChanges undone) {
   static final RolloutOptions PLAIN =
-      new RolloutOptions(Duration.ZERO, false, false, Optional.empty(), false, false);
+      new RolloutOptions(
+          Duration.ZERO, false, false, Optional.empty(), false, false, false, UndoneChanges.NONE);
 
   /** Returns a copy that keeps removed exposures open for another time. */
   public RolloutOptions keepingOldFor(Duration other) {
     return new RolloutOptions(
-        other, discard, holdsBeforeFinalizing, replicationRate, discardsDifferences, takesOver);
+        other,
+        discard,
+        holdsBeforeFinalizing,
+        replicationRate,
+        discardsDifferences,
+        takesOver,
+        keepsHold,
+        undone);
   }
 
   /** Returns a copy that deletes the empty volumes of removed brokers. */
   public RolloutOptions discarding() {
     return new RolloutOptions(
-        keepOld, true, holdsBeforeFinalizing, replicationRate, discardsDifferences, takesOver);
+        keepOld,
+        true,
+        holdsBeforeFinalizing,
+        replicationRate,
+        discardsDifferences,
+        takesOver,
+        keepsHold,
+        undone);
   }
 
   /** Returns a copy that stops an upgrade before the steps that can't be undone. */
   public RolloutOptions holdingBeforeFinalizing() {
     return new RolloutOptions(
-        keepOld, discard, true, replicationRate, discardsDifferences, takesOver);
+        keepOld, discard, true, replicationRate, discardsDifferences, takesOver, keepsHold, undone);
   }
 
   /** Returns a copy with another throttle for moving partitions. */
@@ -52,17 +73,59 @@ public record RolloutOptions(
         holdsBeforeFinalizing,
         Optional.of(perSecond),
         discardsDifferences,
-        takesOver);
+        takesOver,
+        keepsHold,
+        undone);
   }
 
   /** Returns a copy that goes on although ZooKeeper and the controllers differ. */
   public RolloutOptions discardingDifferences() {
     return new RolloutOptions(
-        keepOld, discard, holdsBeforeFinalizing, replicationRate, true, takesOver);
+        keepOld,
+        discard,
+        holdsBeforeFinalizing,
+        replicationRate,
+        true,
+        takesOver,
+        keepsHold,
+        undone);
   }
 
   public RolloutOptions takingOver() {
     return new RolloutOptions(
-        keepOld, discard, holdsBeforeFinalizing, replicationRate, discardsDifferences, true);
+        keepOld,
+        discard,
+        holdsBeforeFinalizing,
+        replicationRate,
+        discardsDifferences,
+        true,
+        keepsHold,
+        undone);
+  }
+
+  /** Returns a copy that keeps a stored hold. */
+  public RolloutOptions keepingHold() {
+    return new RolloutOptions(
+        keepOld,
+        discard,
+        holdsBeforeFinalizing,
+        replicationRate,
+        discardsDifferences,
+        takesOver,
+        true,
+        undone);
+  }
+
+  /** Returns a copy that also undoes the manual changes of these names. */
+  public RolloutOptions undoing(List<String> names) {
+    return new RolloutOptions(
+        keepOld,
+        discard,
+        holdsBeforeFinalizing,
+        replicationRate,
+        discardsDifferences,
+        takesOver,
+        keepsHold,
+        undone.with(names));
   }
 }

@@ -1,15 +1,20 @@
 package dev.slipway.kubernetes.internal.session;
 
+import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.write.HandChanges;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +23,7 @@ import java.util.stream.Stream;
 public final class SkippedEntities {
 
   private final Map<String, Problem> warnings = new LinkedHashMap<>();
+  private final Set<Delta> kept = new LinkedHashSet<>();
 
   /** Returns the warning about a topic. The reason is a sentence. */
   public static Problem topic(String name, String reason, String fix) {
@@ -29,12 +35,22 @@ public final class SkippedEntities {
     return warning("security.users", name, reason, fix);
   }
 
+  /** Returns a warning about each topic and user of other updates that are unfinished. */
+  public static List<Problem> of(PendingUpdate others) {
+    String reason = "An earlier update of it is stored, but may not be applied.";
+    String fix = "repeat that update, or complete all with update(name, namespace, spec -> spec)";
+    return Stream.concat(
+            others.entities().topics().stream().map(topic -> topic(topic, reason, fix)),
+            others.entities().users().stream().map(user -> user(user, reason, fix)))
+        .toList();
+  }
+
   /**
    * Returns the warning for a call that leaves the nodes alone, if their stored change is
    * unfinished.
    */
-  public static List<Problem> ofNodes(ConfigMap state) {
-    return AnnotationKey.UNFINISHED.of(state).isEmpty()
+  public static List<Problem> ofNodes(ClusterState state) {
+    return state.read(StateField.UNFINISHED).isEmpty()
         ? List.of()
         : List.of(
             new Problem(
@@ -58,6 +74,17 @@ public final class SkippedEntities {
         tracker.warn("skipped", warning.toString());
       }
     }
+  }
+
+  /** Adds a change by hand that stays, and reports its warning. */
+  public synchronized void add(HandChanges.Kept change, ProgressTracker tracker) {
+    kept.add(change.change());
+    addAll(List.of(change.warning()), tracker);
+  }
+
+  /** Returns the changes that would undo the changes by hand that stay. */
+  public synchronized List<Delta> kept() {
+    return kept.stream().sorted(Comparator.comparing(Delta::toString)).toList();
   }
 
   /** Returns other warnings, followed by these in the order of their places. */

@@ -30,7 +30,7 @@ public final class TargetCache {
   /**
    * Returns the observed renewals of a Lease, so that it also expires during several short calls.
    */
-  synchronized LeaseRenewals renewals(ClusterRef cluster) {
+  public synchronized LeaseRenewals renewals(ClusterRef cluster) {
     if (renewals.size() > MAX_CLUSTERS) {
       renewals.remove(renewals.keySet().iterator().next());
     }

@@ -1,48 +1,64 @@
 package dev.slipway.kubernetes.internal.session;
 
 import dev.slipway.core.internal.warning.WarningLog;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.Verifier;
+import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The context of one deployment: the options of its target, and the service providers on the class
- * path. Each provider is loaded once.
+ * The context of one call: the options of its target, the service providers on the class path, and
+ * the admission of its writes. It can change a cluster only if {@code Call} has returned it.
  */
 public final class TargetContext {
   private final TargetOptions options;
   private final ClusterRef cluster;
-  private final ProviderSource providers;
-
   private final WriteAdmission admission;
-  private final SkippedEntities skipped;
-  private final AnnotationCache annotationCache = new AnnotationCache();
-  private volatile boolean responded;
-  private volatile Optional<String> reportedVersion = Optional.empty();
-  private final WarningLog warnings =
-      new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
-  private @Nullable ServerVersion version;
-  private ClusterAdmin.@Nullable Factory admins;
-  private @Nullable Verifier verifier;
+  private final Shared shared;
+  private final Optional<AtomicReference<Optional<ClusterState>>> knownState;
+
+  /** The parts that all contexts of one call share. Each provider is loaded once. */
+  private static final class Shared {
+    final ProviderSource providers;
+    final SkippedEntities skipped = new SkippedEntities();
+    final WarningLog warnings = new WarningLog(LoggerFactory.getLogger(WarningLog.LOGGER)::warn);
+
+    /** The state as the call has seen it last under the Lease. */
+    final AtomicReference<Optional<ClusterState>> lockedState =
+        new AtomicReference<>(Optional.empty());
+
+    volatile boolean responded;
+    volatile Optional<String> reportedVersion = Optional.empty();
+    @Nullable ServerVersion version;
+    ClusterAdmin.@Nullable Factory admins;
+    @Nullable Verifier verifier;
+
+    Shared(ProviderSource providers) {
+      this.providers = providers;
+    }
+  }
 
   private TargetContext(
       TargetOptions options,
       ClusterRef cluster,
       WriteAdmission admission,
-      SkippedEntities skipped) {
-    this.admission = admission;
-    this.skipped = skipped;
-    this.cluster = cluster;
-    this.providers = options.cache().providers();
+      Shared shared,
+      Optional<AtomicReference<Optional<ClusterState>>> knownState) {
     this.options = options;
+    this.cluster = cluster;
+    this.admission = admission;
+    this.shared = shared;
+    this.knownState = knownState;
   }
 
   /** Creates a context with these options. It sends no request yet. */
@@ -55,13 +71,59 @@ public final class TargetContext {
     return new TargetContext(
         options,
         cluster,
-        new WriteAdmission(cluster.name(), cluster.namespace()),
-        new SkippedEntities());
+        WriteAdmission.withoutLease(cluster.name(), cluster.namespace()),
+        new Shared(options.cache().providers()),
+        Optional.empty());
   }
 
   /** Returns the context of the same call with other options. */
   public TargetContext with(TargetOptions others) {
-    return new TargetContext(others, cluster, admission, skipped);
+    return new TargetContext(others, cluster, admission, shared, knownState);
+  }
+
+  /** Returns the request of a call to this cluster. */
+  public Request request(String purpose) {
+    return Request.of(cluster.name(), cluster.namespace(), purpose);
+  }
+
+  /**
+   * Returns a context of the same call that compares what a request would change. It has no Lease.
+   */
+  public TargetContext comparing(Request request) {
+    return new TargetContext(options, cluster, admission.comparing(request), shared, knownState);
+  }
+
+  /** Returns a context of the same call for a comparison that has read the state already. */
+  public TargetContext withState(Optional<ClusterState> read) {
+    return new TargetContext(
+        options, cluster, admission, shared, Optional.of(new AtomicReference<>(read)));
+  }
+
+  /**
+   * Returns a context of the same call that makes the changes of a request while a Lease is held.
+   */
+  public TargetContext under(WriteAdmission.HeldLease lease, Request request) {
+    return new TargetContext(
+        options,
+        new ClusterRef(request.cluster(), request.namespace()),
+        admission.under(lease, request),
+        shared,
+        Optional.of(shared.lockedState));
+  }
+
+  /** Makes the contexts under the Lease read the state again. */
+  public void forgetLockedState() {
+    shared.lockedState.set(Optional.empty());
+  }
+
+  /** Returns the state as the call has seen it last under the Lease, if it has. */
+  Optional<ClusterState> lockedState() {
+    return Objects.requireNonNull(shared.lockedState.get());
+  }
+
+  /** Returns the fields of the cluster's state. */
+  public StateStore state() {
+    return new StateStore(writer(), cluster, knownState);
   }
 
   /**
@@ -70,8 +132,8 @@ public final class TargetContext {
    */
   public TargetContext newCall() {
     TargetContext next = of(options, cluster);
-    next.reportedVersion = reportedVersion;
-    next.responded = responded;
+    next.shared.reportedVersion = shared.reportedVersion;
+    next.shared.responded = shared.responded;
     return next;
   }
 
@@ -87,7 +149,7 @@ public final class TargetContext {
 
   /** Returns the topics and users that this call has left as they are. */
   public SkippedEntities skipped() {
-    return skipped;
+    return shared.skipped;
   }
 
   /** Returns the only way in which this call changes Kubernetes. */
@@ -109,32 +171,33 @@ public final class TargetContext {
    * @throws dev.slipway.core.problem.ApplyException if the API server can't be reached
    */
   public KubernetesClient client() {
-    if (!responded) {
+    if (!shared.responded) {
       ApiServerContact.FirstResponse first =
           ApiServerContact.require(options.client(), options.limit());
-      reportedVersion = first.version();
+      shared.reportedVersion = first.version();
       first.time().ifPresent(options.cache().renewals(cluster)::setServerTime);
-      responded = true;
+      shared.responded = true;
     }
     return options.client();
   }
 
   /** Returns the providers of exposures, meshes and monitoring, and of their JSON types. */
   public ProviderSource providers() {
-    return providers;
+    return shared.providers;
   }
 
   /** Returns the version of the API server, which is requested only once. */
-  public synchronized ServerVersion version() {
-    ServerVersion known = version;
-    if (known == null) {
-      KubernetesClient client = client();
-      known =
-          ServerVersion.of(
-              reportedVersion.orElseGet(() -> client.getKubernetesVersion().getGitVersion()));
-      version = known;
+  public ServerVersion version() {
+    synchronized (shared) {
+      if (shared.version == null) {
+        KubernetesClient client = client();
+        shared.version =
+            ServerVersion.of(
+                shared.reportedVersion.orElseGet(
+                    () -> client.getKubernetesVersion().getGitVersion()));
+      }
+      return shared.version;
     }
-    return known;
   }
 
   /**
@@ -142,13 +205,13 @@ public final class TargetContext {
    *
    * @throws dev.slipway.core.problem.MissingProviderException if the class path has no provider
    */
-  public synchronized ClusterAdmin.Factory admins() {
-    ClusterAdmin.Factory known = admins;
-    if (known == null) {
-      known = ClusterAdmin.Factory.load();
-      admins = known;
+  public ClusterAdmin.Factory admins() {
+    synchronized (shared) {
+      if (shared.admins == null) {
+        shared.admins = ClusterAdmin.Factory.load();
+      }
+      return shared.admins;
     }
-    return known;
   }
 
   /**
@@ -156,49 +219,22 @@ public final class TargetContext {
    *
    * @throws dev.slipway.core.problem.MissingProviderException if the class path has no provider
    */
-  public synchronized Verifier verifier() {
-    Verifier known = verifier;
-    if (known == null) {
-      known = Verifier.load();
-      verifier = known;
+  public Verifier verifier() {
+    synchronized (shared) {
+      if (shared.verifier == null) {
+        shared.verifier = Verifier.load();
+      }
+      return shared.verifier;
     }
-    return known;
   }
 
   /** Returns the log of the warnings of this deployment's plans. */
   public WarningLog warnings() {
-    return warnings;
+    return shared.warnings;
   }
 
   /** Creates the progress tracker of a change, which starts its time limit. */
   public ProgressTracker begin() {
     return new ProgressTracker(cluster, options.limit().start(), options.progress());
-  }
-
-  /**
-   * Creates the Lease of a cluster, which isn't held yet. While it is, this call may change the
-   * namespaces of the plan.
-   *
-   * @param purpose describes the change; two processes that make the same change have equal
-   *     purposes
-   */
-  public ClusterLease lease(ClusterPlan plan, String purpose) {
-    admission.include(plan);
-    return lease(ClusterRef.of(plan.spec()), purpose);
-  }
-
-  public ClusterLease lease(ClusterRef of, String purpose) {
-    return new ClusterLease(
-        client(),
-        admission,
-        of.name(),
-        of.namespace(),
-        purpose,
-        options.cache().renewals(of),
-        options.clock());
-  }
-
-  public AnnotationCache annotationCache() {
-    return annotationCache;
   }
 }

@@ -1,7 +1,4 @@
-/**
- * The context of one change of a cluster: options, requests, the time limit, and the Lease that
- * prevents simultaneous changes.
- */
+/** The context of one call: its options, its requests, its time limit, and the stored state. */
 @API(
     status = API.Status.INTERNAL,
     consumers = {"dev.slipway.bitnami.*", "dev.slipway.strimzi.*"})

@@ -20,9 +20,9 @@ import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.core.settings.Setting;
 import dev.slipway.core.settings.SettingsCatalog;
 import dev.slipway.kubernetes.internal.image.LiveSettings;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.time.Duration;
 import java.util.Collection;
@@ -150,12 +150,12 @@ public final class DynamicBrokerConfigs {
    * until its deletion, and then all brokers would get the bad one at once. And a KRaft broker
    * ignores all dynamic values if a number of threads among them is too far from its file.
    */
-  public void prepareRestarts(PlannedSettings planned, DeploymentAnnotations notes) {
+  public void prepareRestarts(PlannedSettings planned, StateStore notes) {
     keepDefaults(planned.all(), notes.admission());
     Map<String, String> threads = new TreeMap<>(planned.live());
     threads.keySet().retainAll(LiveSettings.THREADS);
     Set<String> hiding = new TreeSet<>(others(planned.byRestart()).keySet());
-    for (String name : notes.read(AnnotationKey.REMOVED_SETTINGS)) {
+    for (String name : notes.read(StateField.REMOVED_SETTINGS)) {
       if (planned.dynamicNames().contains(name) || LiveSettings.isHarmless(name)) {
         continue;
       }
@@ -217,13 +217,13 @@ public final class DynamicBrokerConfigs {
    *
    * @param names the names of the settings that the files contain
    */
-  public void deleteLeftOut(Collection<String> names, DeploymentAnnotations notes) {
+  public void deleteLeftOut(Collection<String> names, StateStore notes) {
     Set<String> leftOut = namesLeftOut(names, notes);
     delete(leftOut);
     if (!leftOut.isEmpty()) {
       tracker.report("settings", "settings removed for all brokers: " + String.join(", ", leftOut));
     }
-    notes.write(AnnotationKey.REMOVED_SETTINGS, Set.of());
+    notes.write(StateField.REMOVED_SETTINGS, Set.of());
   }
 
   /**
@@ -259,7 +259,7 @@ public final class DynamicBrokerConfigs {
   }
 
   /** Returns the values of running brokers that {@link #deleteLeftOut} would delete. */
-  public Map<String, String> leftOut(Collection<String> names, DeploymentAnnotations notes) {
+  public Map<String, String> leftOut(Collection<String> names, StateStore notes) {
     Set<String> leftOut = namesLeftOut(names, notes);
     Map<String, String> values = new TreeMap<>();
     if (!leftOut.isEmpty()) {
@@ -271,8 +271,8 @@ public final class DynamicBrokerConfigs {
     return values;
   }
 
-  private Set<String> namesLeftOut(Collection<String> names, DeploymentAnnotations notes) {
-    Set<String> leftOut = new TreeSet<>(notes.read(AnnotationKey.REMOVED_SETTINGS));
+  private Set<String> namesLeftOut(Collection<String> names, StateStore notes) {
+    Set<String> leftOut = new TreeSet<>(notes.read(StateField.REMOVED_SETTINGS));
     leftOut.removeAll(names);
     return new KeptSettings(admin, notes.admission()).deletable(leftOut);
   }

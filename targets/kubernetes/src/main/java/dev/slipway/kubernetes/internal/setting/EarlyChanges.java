@@ -7,8 +7,10 @@ import dev.slipway.core.internal.change.TopicRequests;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.RequestRefusedException;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.TopicSetting;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -31,10 +33,7 @@ import java.util.regex.Pattern;
  * @param deployed the plan of the running brokers
  */
 public record EarlyChanges(
-    ClusterPlan deployed,
-    ClusterAdmin admin,
-    DeploymentAnnotations annotations,
-    ProgressTracker tracker) {
+    ClusterPlan deployed, ClusterAdmin admin, StateStore annotations, ProgressTracker tracker) {
   private static final Pattern CLEANUP =
       Pattern.compile("(log\\.)?(retention\\..*|cleanup\\.policy)");
   private static final String MINIMUM = "min.insync.replicas";
@@ -65,9 +64,7 @@ public record EarlyChanges(
                 delta.after().isPresent()
                     && !delta.path().equals(Subject.Topic.REPLICAS)
                     && !mayRaiseMinimum(delta)));
-    annotations.write(
-        DeploymentAnnotations.AnnotationKey.REQUESTED,
-        annotations.admission().handChanges().words());
+    annotations.write(StateField.REQUESTED, annotations.admission().unappliedChanges());
   }
 
   private void applySettings(
@@ -84,7 +81,7 @@ public record EarlyChanges(
                         setting.getKey(),
                         setting.getValue().orElse(null),
                         files.get(setting.getKey()))));
-    annotations.add(DeploymentAnnotations.AnnotationKey.REMOVED_SETTINGS, others.keySet());
+    annotations.add(StateField.REMOVED_SETTINGS, others.keySet());
     for (String name : others.keySet()) {
       attempt(
           name,
@@ -95,9 +92,9 @@ public record EarlyChanges(
   /** Changes settings first, since new partitions may have to wait for their leaders. */
   private void applyTopics(TopicComparison topics) {
     TopicRequests requests = topics.requests();
-    Set<String> recorded = TopicProtection.keys(requests.settings());
+    Set<TopicSetting> recorded = TopicProtection.keys(requests.settings());
     requests.created().stream().flatMap(TopicSettings::configured).forEach(recorded::add);
-    annotations.add(DeploymentAnnotations.AnnotationKey.TOPIC_SETTINGS, recorded);
+    annotations.add(StateField.TOPIC_SETTINGS, recorded);
     Predicate<Delta> addsPartitions =
         delta -> Set.of(Subject.Topic.WHOLE, Subject.Topic.PARTITIONS).contains(delta.path());
     attempt("settings of topics", topics.only(addsPartitions.negate()));

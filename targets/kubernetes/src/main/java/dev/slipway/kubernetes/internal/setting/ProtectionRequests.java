@@ -4,8 +4,8 @@ import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,10 +23,10 @@ public record ProtectionRequests(
    * @return the planned topics that existed, as they were before
    * @throws IllegalStateException if the brokers refuse or don't respond
    */
-  public Map<String, TopicState> apply(ClusterAdmin admin, DeploymentAnnotations notes) {
+  public Map<String, TopicState> apply(ClusterAdmin admin, StateStore notes) {
     KeptSettings kept = new KeptSettings(admin, notes.admission());
     Map<String, TopicState> existing =
-        kept.read(plan.topics(), protection.toRead(notes.read(AnnotationKey.TOPIC_SETTINGS)));
+        kept.read(plan.topics(), protection.toRead(notes.read(StateField.TOPIC_SETTINGS)));
     Map<String, Map<String, Optional<String>>> changes =
         protection.changes(existing, notes.admission().updateScope());
     for (TopicPlan topic : plan.topics()) {
@@ -41,7 +41,7 @@ public record ProtectionRequests(
       }
     }
     changes.values().removeIf(Map::isEmpty);
-    notes.add(AnnotationKey.TOPIC_SETTINGS, TopicProtection.keys(changes));
+    notes.add(StateField.TOPIC_SETTINGS, TopicProtection.keys(changes));
     admin.configureTopics(changes);
     return existing;
   }

@@ -3,6 +3,7 @@ package dev.slipway.kubernetes.internal.setting;
 import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.internal.state.SecondCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,18 +15,19 @@ import java.util.stream.Collectors;
 public final class SecondCopies {
   private SecondCopies() {}
 
-  /** Returns the word that records a partition with its only replica. */
-  public static String word(PartitionReplicas partition) {
-    return partition.topic() + "/" + partition.partition() + "/" + partition.brokers().get(0);
+  /** Returns the record of a partition with its only replica. */
+  public static SecondCopy of(PartitionReplicas partition) {
+    return new SecondCopy(partition.topic(), partition.partition(), partition.brokers().get(0));
   }
 
   /** Returns the topics in a record. */
-  public static Set<String> topics(Set<String> noted) {
-    return new TreeSet<>(TopicSettings.byTopic(noted).keySet());
+  public static Set<String> topics(Set<SecondCopy> noted) {
+    return noted.stream().map(SecondCopy::topic).collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns a partition without its temporary replica; empty if it has none. */
-  public static Optional<PartitionReplicas> alone(PartitionReplicas partition, Set<String> noted) {
+  public static Optional<PartitionReplicas> alone(
+      PartitionReplicas partition, Set<SecondCopy> noted) {
     if (partition.brokers().size() != 2) {
       return Optional.empty();
     }
@@ -34,12 +36,12 @@ public final class SecondCopies {
             broker ->
                 new PartitionReplicas(
                     partition.topic(), partition.partition(), List.of(broker), partition.bytes()))
-        .filter(alone -> noted.contains(word(alone)))
+        .filter(alone -> noted.contains(of(alone)))
         .findFirst();
   }
 
   /** Replaces the numbers of replicas in some states by those without temporary replicas. */
-  static void leaveOut(Set<String> noted, Map<String, TopicState> states, ClusterAdmin admin) {
+  static void leaveOut(Set<SecondCopy> noted, Map<String, TopicState> states, ClusterAdmin admin) {
     Set<String> topics = topics(noted);
     topics.retainAll(states.keySet());
     if (topics.isEmpty()) {

@@ -8,8 +8,8 @@ import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.image.LiveSettings;
 import dev.slipway.kubernetes.internal.observe.BrokerConfigFiles;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.render.DynamicSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -71,10 +71,10 @@ public record SettingChanges(Map<String, String> before, Map<String, String> aft
    * Records the settings that the new files leave out, before the files are replaced. Brokers may
    * have dynamic values for them, which have to be deleted later.
    */
-  public void recordRemovedSettings(DeploymentAnnotations notes) {
+  public void recordRemovedSettings(StateStore notes) {
     Set<String> leftOut = new TreeSet<>(before.keySet());
     leftOut.removeAll(after.keySet());
-    notes.add(AnnotationKey.REMOVED_SETTINGS, leftOut);
+    notes.add(StateField.REMOVED_SETTINGS, leftOut);
   }
 
   /** Lists the settings that running brokers receive, and then those that are deleted. */

@@ -9,8 +9,10 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.probe.ClusterAdmin;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
+import dev.slipway.kubernetes.internal.state.TopicSetting;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import java.time.Duration;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -41,8 +42,8 @@ public record TopicComparison(
       ClusterPlan plan,
       List<TopicPlan> topics,
       ClusterAdmin admin,
-      DeploymentAnnotations notes) {
-    return of(deployed, plan, topics, admin, notes.admission(), notes::read);
+      StateStore notes) {
+    return of(deployed, plan, topics, admin, notes.admission(), notes);
   }
 
   /**
@@ -57,9 +58,9 @@ public record TopicComparison(
       List<TopicPlan> topics,
       ClusterAdmin admin,
       WriteAdmission admission,
-      Function<AnnotationKey, Set<String>> notes) {
+      StateValues notes) {
     UpdateScope scope = admission.updateScope();
-    Set<String> leftOut = new HashSet<>(notes.apply(AnnotationKey.TOPIC_SETTINGS));
+    Set<TopicSetting> leftOut = new HashSet<>(notes.read(StateField.TOPIC_SETTINGS));
     deployed.ifPresent(before -> leftOut.addAll(TopicSettings.leftOut(before, plan)));
     Map<String, Set<String>> removed = new HashMap<>(TopicSettings.byTopic(leftOut));
     removed.keySet().removeIf(topic -> !scope.hasTopic(topic));
@@ -77,7 +78,7 @@ public record TopicComparison(
     }
     KeptSettings kept = new KeptSettings(admin, admission);
     Map<String, TopicState> states = kept.read(topics, read);
-    SecondCopies.leaveOut(notes.apply(AnnotationKey.SECOND_COPIES), states, admin);
+    SecondCopies.leaveOut(notes.read(StateField.SECOND_COPIES), states, admin);
     for (TopicPlan topic : topics) {
       removed.computeIfPresent(
           topic.name(), (same, names) -> deletable(topic, names, states, kept));

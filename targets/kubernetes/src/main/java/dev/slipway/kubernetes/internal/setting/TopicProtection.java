@@ -10,6 +10,7 @@ import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.state.TopicSetting;
 import dev.slipway.kubernetes.internal.write.SpecifiedValues;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -78,9 +78,9 @@ public final class TopicProtection {
    * Returns the settings to read, by topic. The deletion of a setting is admitted by the value that
    * it has.
    *
-   * @param toDelete the settings that still have to be deleted, as {@code topic/setting}
+   * @param toDelete the settings that still have to be deleted
    */
-  Map<String, Set<String>> toRead(Set<String> toDelete) {
+  Map<String, Set<String>> toRead(Set<TopicSetting> toDelete) {
     Map<String, Set<String>> read =
         plan.topics().stream().collect(Collectors.toMap(TopicPlan::name, TopicProtection::names));
     TopicSettings.byTopic(toDelete)
@@ -104,11 +104,12 @@ public final class TopicProtection {
     return changes;
   }
 
-  /** Returns the changed settings as {@code topic/setting}. */
-  static Set<String> keys(Map<String, Map<String, Optional<String>>> changes) {
-    Set<String> keys = new TreeSet<>();
+  /** Returns the changed settings. */
+  static Set<TopicSetting> keys(Map<String, Map<String, Optional<String>>> changes) {
+    Set<TopicSetting> keys = new HashSet<>();
     changes.forEach(
-        (topic, values) -> values.keySet().forEach(name -> keys.add(topic + "/" + name)));
+        (topic, values) ->
+            values.keySet().forEach(name -> keys.add(new TopicSetting(topic, name))));
     return keys;
   }
 
@@ -145,15 +146,19 @@ public final class TopicProtection {
    * Refuses defaults that would delete records at the start of brokers, before a topic can get its
    * own value.
    *
-   * @param notDeleted the settings that topics still have, as {@code topic/setting}
+   * @param notDeleted the settings that topics still have
    */
-  public void requireSafeStart(ClusterSpec deployed, Set<String> notDeleted) {
-    Set<String> own = new HashSet<>(notDeleted);
+  public void requireSafeStart(ClusterSpec deployed, Set<TopicSetting> notDeleted) {
+    Set<TopicSetting> own = new HashSet<>(notDeleted);
     deployed
         .kafka()
         .topics()
         .forEach(
-            topic -> topic.settings().keySet().forEach(name -> own.add(topic.name() + "/" + name)));
+            topic ->
+                topic
+                    .settings()
+                    .keySet()
+                    .forEach(name -> own.add(new TopicSetting(topic.name(), name))));
     requireSafeStart(own);
   }
 
@@ -162,7 +167,7 @@ public final class TopicProtection {
     requireSafeStart(deleted.names());
   }
 
-  private void requireSafeStart(Set<String> own) {
+  private void requireSafeStart(Set<TopicSetting> own) {
     List<String> unprotected = new ArrayList<>();
     for (TopicPlan topic : plan.topics()) {
       topic
@@ -176,7 +181,7 @@ public final class TopicProtection {
                         : name.equals(POLICY)
                             && (changes(name) || RETENTIONS.stream().anyMatch(this::falls))
                             && !SettingValues.areSame(name, planned, next);
-                if (deletesMore && !own.contains(topic.name() + "/" + name)) {
+                if (deletesMore && !own.contains(new TopicSetting(topic.name(), name))) {
                   unprotected.add(
                       "topic %s would inherit %s=%s instead of %s, and could lose records"
                           .formatted(topic.name(), name, next, planned));

@@ -7,13 +7,13 @@ import static java.util.stream.Collectors.toSet;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.TopicSetting;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,62 +29,63 @@ public final class TopicSettings {
    * is replaced.
    */
   public static void recordRemovedSettings(
-      ClusterSpec deployed, ClusterPlan plan, DeploymentAnnotations notes) {
-    notes.add(AnnotationKey.TOPIC_SETTINGS, leftOut(deployed, plan));
+      ClusterSpec deployed, ClusterPlan plan, StateStore notes) {
+    notes.add(StateField.TOPIC_SETTINGS, leftOut(deployed, plan));
   }
 
   /** Returns the settings of planned topics that only the deployed specification has. */
-  static Set<String> leftOut(ClusterSpec deployed, ClusterPlan plan) {
+  static Set<TopicSetting> leftOut(ClusterSpec deployed, ClusterPlan plan) {
     Set<String> planned = plan.topics().stream().map(TopicPlan::name).collect(toSet());
-    Set<String> leftOut =
+    Set<TopicSetting> leftOut =
         deployed.kafka().topics().stream()
             .filter(had -> planned.contains(had.name()))
-            .flatMap(had -> had.settings().keySet().stream().map(key -> had.name() + "/" + key))
-            .collect(Collectors.toCollection(TreeSet::new));
+            .flatMap(
+                had ->
+                    had.settings().keySet().stream().map(key -> new TopicSetting(had.name(), key)))
+            .collect(Collectors.toCollection(HashSet::new));
     leftOut.removeAll(configured(plan));
     return leftOut;
   }
 
   /** Removes the record of the settings that are to be deleted from some topics. */
-  public static void forgetRemovedSettings(Set<String> topics, DeploymentAnnotations annotations) {
-    Set<String> recorded = new TreeSet<>(annotations.read(AnnotationKey.TOPIC_SETTINGS));
-    recorded.removeIf(setting -> topics.contains(setting.substring(0, setting.indexOf('/'))));
-    annotations.write(AnnotationKey.TOPIC_SETTINGS, recorded);
+  public static void forgetRemovedSettings(Set<String> topics, StateStore annotations) {
+    Set<TopicSetting> recorded = new HashSet<>(annotations.read(StateField.TOPIC_SETTINGS));
+    recorded.removeIf(setting -> topics.contains(setting.topic()));
+    annotations.write(StateField.TOPIC_SETTINGS, recorded);
   }
 
   /**
    * Keeps only the record of the planned topics outside the scope of the call. A topic that is left
    * out stays as it is.
    */
-  public static void forgetRemovedSettings(ClusterPlan plan, DeploymentAnnotations annotations) {
+  public static void forgetRemovedSettings(ClusterPlan plan, StateStore annotations) {
     UpdateScope scope = annotations.admission().updateScope();
     Set<String> others =
         plan.topics().stream()
             .map(TopicPlan::name)
             .filter(topic -> !scope.hasTopic(topic))
             .collect(toSet());
-    Set<String> recorded = new TreeSet<>(annotations.read(AnnotationKey.TOPIC_SETTINGS));
+    Set<TopicSetting> recorded = new HashSet<>(annotations.read(StateField.TOPIC_SETTINGS));
     recorded.removeAll(configured(plan));
-    recorded.removeIf(setting -> !others.contains(setting.substring(0, setting.indexOf('/'))));
-    annotations.write(AnnotationKey.TOPIC_SETTINGS, recorded);
+    recorded.removeIf(setting -> !others.contains(setting.topic()));
+    annotations.write(StateField.TOPIC_SETTINGS, recorded);
   }
 
   /** Returns a new set of the topics that have recorded settings. */
-  public static Set<String> withRemovedSettings(DeploymentAnnotations annotations) {
-    return new HashSet<>(byTopic(annotations.read(AnnotationKey.TOPIC_SETTINGS)).keySet());
+  public static Set<String> withRemovedSettings(StateStore annotations) {
+    return new HashSet<>(byTopic(annotations.read(StateField.TOPIC_SETTINGS)).keySet());
   }
 
-  static Map<String, Set<String>> byTopic(Set<String> settings) {
+  static Map<String, Set<String>> byTopic(Set<TopicSetting> settings) {
     return settings.stream()
-        .map(words -> words.split("/", 2))
-        .collect(groupingBy(words -> words[0], mapping(words -> words[1], toSet())));
+        .collect(groupingBy(TopicSetting::topic, mapping(TopicSetting::name, toSet())));
   }
 
-  private static Set<String> configured(ClusterPlan plan) {
+  private static Set<TopicSetting> configured(ClusterPlan plan) {
     return plan.topics().stream().flatMap(TopicSettings::configured).collect(toSet());
   }
 
-  static Stream<String> configured(TopicPlan topic) {
-    return topic.settings().keySet().stream().map(key -> topic.name() + "/" + key);
+  static Stream<TopicSetting> configured(TopicPlan topic) {
+    return topic.settings().keySet().stream().map(key -> new TopicSetting(topic.name(), key));
   }
 }

@@ -1,4 +1,7 @@
-/** The place and the writer of the objects in which Slipway stores the state of a cluster. */
+/**
+ * The state that a cluster stores in its ConfigMap. Start at {@link
+ * dev.slipway.kubernetes.internal.state.ClusterState}. No other package names its annotations.
+ */
 @API(status = API.Status.INTERNAL, consumers = "dev.slipway.strimzi.*")
 @NullMarked
 package dev.slipway.kubernetes.internal.state;

@@ -12,8 +12,8 @@ import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,7 @@ final class AddReplicas implements DeploymentStep {
 
   @Override
   public void run(Rollout rollout) {
-    DeploymentAnnotations notes = rollout.annotations();
+    StateStore notes = rollout.annotations();
     rollout.withAllBrokers(
         admin -> {
           AddedReplicas replicas =
@@ -104,7 +104,7 @@ final class AddReplicas implements DeploymentStep {
             replicas.add();
             replicas.removeOutdatedMinimums();
           }
-          notes.write(AnnotationKey.FROM_ONE_BROKER, Set.of());
+          notes.write(StateField.FROM_ONE_BROKER, false);
           admin.prepareProbes(rollout.plan().brokerIds(), PROBES);
         });
   }

@@ -11,17 +11,18 @@ import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.FirstStarts;
 import dev.slipway.kubernetes.internal.image.DataValidation;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.planning.ZooKeeperResizer;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.restart.LeaderHandover;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.session.UnfinishedMarker;
 import dev.slipway.kubernetes.internal.setting.KeptVolumes;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.UnappliedChange;
+import dev.slipway.kubernetes.internal.state.Unfinished;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import java.util.List;
 import java.util.Optional;
@@ -91,13 +92,13 @@ final class ApplyConfiguration implements DeploymentStep {
     if (difference.changesListeners()) {
       context.listeners().keepCurrentListeners(plan);
     }
-    DeploymentAnnotations notes = new DeploymentAnnotations(context.target(), plan);
+    StateStore notes = context.target().state();
     difference.settings().recordRemovedSettings(notes);
     Optional<ClusterSpec> deployed =
-        DeployedSpec.of(plan.name(), difference.observed(), context.target().providers());
+        difference.observed().spec(plan.name(), context.target().providers());
     if (plan.brokers().size() > 1
         && deployed.filter(before -> before.kafka().brokers() == 1).isPresent()) {
-      notes.write(AnnotationKey.FROM_ONE_BROKER, Set.of("true"));
+      notes.write(StateField.FROM_ONE_BROKER, true);
     }
     deployed.ifPresent(before -> TopicSettings.recordRemovedSettings(before, plan, notes));
     if (context.target().options().transition().holdsBeforeFinalizing()
@@ -106,15 +107,16 @@ final class ApplyConfiguration implements DeploymentStep {
     }
     FinalizeUpgrade.recordHold(
         plan, context.target().options().transition().holdsBeforeFinalizing(), notes);
-    Set<String> requested = notes.admission().handChanges().words();
-    notes.write(AnnotationKey.REQUESTED, requested);
+    Set<UnappliedChange> requested = notes.admission().unappliedChanges();
+    notes.write(StateField.REQUESTED, requested);
     ZooKeeperResizer.begin(plan.spec(), deployed, notes);
-    StateWriter.of(context).applyObjects(difference);
+    StateWriter.of(context).applyObjects(difference, context.approval());
     if (deployed.isEmpty()) {
       // The marker of a new state changes its field manager, so that the next apply keeps it.
-      notes.write(AnnotationKey.UNFINISHED, Set.of("true"));
+      notes.write(
+          StateField.UNFINISHED, Optional.of(Unfinished.ofNewCluster(true, context.approval())));
       difference.settings().recordRemovedSettings(notes);
-      notes.write(AnnotationKey.REQUESTED, requested);
+      notes.write(StateField.REQUESTED, requested);
       new UnfinishedMarker(writer, plan).set();
     }
     KeptVolumes.forget(writer, difference.observed(), difference.rendered(), notes);

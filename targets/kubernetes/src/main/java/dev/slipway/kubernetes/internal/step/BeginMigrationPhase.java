@@ -13,12 +13,14 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.ClusterClaims;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.Permission;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.Effect;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -78,14 +80,17 @@ final class BeginMigrationPhase implements DeploymentStep {
     ClusterPlan plan = rollout.plan();
     Optional<Phase> phase = MigrationSpec.phaseOf(plan.spec());
     if (phase.isEmpty()
-        && DeployedSpec.of(
-                plan.name(), rollout.difference().observed(), context.target().providers())
+        && rollout
+            .difference()
+            .observed()
+            .spec(plan.name(), context.target().providers())
             .flatMap(ClusterSpec::migration)
             .isEmpty()) {
       return;
     }
     ClusterSpec stored =
-        DeployedSpec.read(context.target(), plan.name(), plan.spec().namespaces().kafka())
+        new StateReader(context.target())
+            .spec(new ClusterRef(plan.name(), plan.spec().namespaces().kafka()))
             .filter(
                 now ->
                     KraftMigration.mayFollow(now, plan.spec())
@@ -100,7 +105,7 @@ final class BeginMigrationPhase implements DeploymentStep {
                             + "': another deployment has changed the phase of the migration to KRaft\n  fix: deploy again"));
     QuorumRemoval removal = new QuorumRemoval(context, stored);
     if (phase.isPresent()) {
-      DeploymentAnnotations annotations = new DeploymentAnnotations(context.target(), plan);
+      StateStore annotations = context.target().state();
       new RollbackPreparation(context, stored, annotations).prepare(phase.get(), rollout.desired());
 
       context
@@ -122,13 +127,12 @@ final class BeginMigrationPhase implements DeploymentStep {
       if (phase.get() == Phase.CONTROLLER_REMOVAL) {
         removal.stopControllers();
         rollout.access().nodes().stores(plan, context.tracker().left(), false).returnToZooKeeper();
-        if (annotations.read(DeploymentAnnotations.AnnotationKey.STORES_DIFFERED).isEmpty()) {
+        if (!annotations.read(StateField.STORES_DIFFERED)) {
           removal.deleteVolumesOfControllers();
         }
       }
     } else if (plan.clusterId().isPresent()) {
-      new DeploymentAnnotations(context.target(), plan)
-          .write(DeploymentAnnotations.AnnotationKey.MIGRATED, Set.of("true"));
+      context.target().state().write(StateField.MIGRATED, true);
       annotateClaims(rollout, plan.clusterId().get());
       removal.removeZooKeeper();
     }

@@ -13,17 +13,16 @@ import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.BrokerDrain;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ final class BrokerDecommission {
     this.target = target;
     this.requests = requests;
     this.tracker = tracker;
-    this.throttle = ReplicationThrottle.of(target, there);
+    this.throttle = ReplicationThrottle.of(target);
   }
 
   /**
@@ -97,8 +96,7 @@ final class BrokerDecommission {
   private static ClusterPlan running(Difference difference, DeployContext context) {
     ClusterSpec spec = context.planner().spec();
     ClusterSpec deployed =
-        DeployedSpec.of(spec.name(), difference.observed(), context.target().providers())
-            .orElse(spec);
+        difference.observed().spec(spec.name(), context.target().providers()).orElse(spec);
     ClusterSpec all =
         deployed.toBuilder()
             .kafka(
@@ -146,10 +144,8 @@ final class BrokerDecommission {
           throttle
               .annotations()
               .write(
-                  AnnotationKey.LEAVING,
-                  Stream.concat(gone().stream(), leaving.stream())
-                      .map(String::valueOf)
-                      .collect(Collectors.toSet()));
+                  StateField.LEAVING,
+                  Stream.concat(gone().stream(), leaving.stream()).collect(Collectors.toSet()));
           List<PartitionReplicas> moves = moves(replicas.partitions(), replicas.racks(), leaving);
           do {
             throttle.place(
@@ -171,12 +167,10 @@ final class BrokerDecommission {
           // These brokers have no records any more.
           target
               .admission()
-              .whileUndoing(
-                  Acceptance.changing(delta -> delta.subject() instanceof Subject.Settings),
-                  () ->
-                      admin
-                          .forgetOwnSettings(serving, tracker.left())
-                          .forEach(refusal -> tracker.report("drain", refusal)));
+              .undoing(Acceptance.changing(delta -> delta.subject() instanceof Subject.Settings))
+              .admin(admin)
+              .forgetOwnSettings(serving, tracker.left())
+              .forEach(refusal -> tracker.report("drain", refusal));
           tracker.report(
               "drain", "all partitions have moved off " + NameList.of("broker", leaving));
         });
@@ -191,8 +185,7 @@ final class BrokerDecommission {
   }
 
   private BrokerDrain drainOf(List<Integer> leaving) {
-    return new BrokerDrain(
-        next, leaving, throttle.annotations().read(AnnotationKey.ADDED_REPLICAS));
+    return new BrokerDrain(next, leaving, throttle.annotations().read(StateField.ADDED_REPLICAS));
   }
 
   /**
@@ -211,8 +204,7 @@ final class BrokerDecommission {
 
   /** Returns the ids of removed brokers that may still be registered. */
   private List<Integer> gone() {
-    return throttle.annotations().read(AnnotationKey.LEAVING).stream()
-        .map(Integer::valueOf)
+    return throttle.annotations().read(StateField.LEAVING).stream()
         .filter(scaling::isRemoved)
         .sorted()
         .toList();
@@ -283,7 +275,7 @@ final class BrokerDecommission {
             leaving.forEach(replicas::forget);
             return true;
           });
-      throttle.annotations().write(AnnotationKey.LEAVING, Set.of());
+      throttle.annotations().write(StateField.LEAVING, Set.of());
     } catch (IllegalStateException | IllegalArgumentException e) {
       tracker.report(
           "drain",

@@ -5,8 +5,8 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.internal.change.NotCompared;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.setting.KeptSettings;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
@@ -40,7 +40,7 @@ record BrokerSettings(
 
   private static BrokerSettings read(ClusterInspection cluster, ClusterAdmin admin) {
     ClusterPlan running = cluster.running().orElseThrow();
-    DeploymentAnnotations notes = cluster.annotations();
+    StateStore notes = cluster.annotations();
     DynamicBrokerConfigs configs =
         new DynamicBrokerConfigs(running, admin, cluster.context().tracker());
     PlannedSettings planned = new PlannedSettings(cluster.difference().rendered());

@@ -13,22 +13,19 @@ import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.change.NotCompared.Kind;
 import dev.slipway.kubernetes.internal.change.NotCompared.Obstacle;
+import dev.slipway.kubernetes.internal.consent.RequestedChanges;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.observe.ClusterSecrets;
-import dev.slipway.kubernetes.internal.observe.DeployedPlan;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
-import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
+import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.risk.RiskContext;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.PodNames;
-import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.setting.TopicComparison;
-import dev.slipway.kubernetes.render.OwnerObject;
-import dev.slipway.kubernetes.render.SecretSource;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.state.ClusterState;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -63,18 +60,22 @@ public final class ClusterInspection implements AutoCloseable {
   public ClusterInspection(
       DeployContext context, DesiredState stage, Difference difference, boolean isUpdate) {
     this.isUpdate = isUpdate;
-    this.context = context;
+    this.context =
+        context.with(
+            context
+                .target()
+                .withState(difference.observed().state(difference.rendered().plan().name())));
     this.stage = stage;
     this.difference = difference;
   }
 
-  private record Goal(ClusterPlan plan) {}
+  private record Goal(RenderedPlan rendered) {}
 
   private record Deployed(Optional<ClusterPlan> plan) {}
 
   private record Connection(Optional<ClusterAdmin> admin) {}
 
-  DeployContext context() {
+  public DeployContext context() {
     return context;
   }
 
@@ -98,7 +99,30 @@ public final class ClusterInspection implements AutoCloseable {
 
   /** Returns the plan after all stages. */
   public ClusterPlan goal() {
-    return once(Goal.class, () -> new Goal(context.planner().last(stage).plan())).plan();
+    return renderedGoal().plan();
+  }
+
+  /** Returns the plan after all stages, with its objects. */
+  public RenderedPlan renderedGoal() {
+    return once(Goal.class, () -> new Goal(context.planner().last(stage))).rendered();
+  }
+
+  /** Returns what the caller asks for, against the last finished change. */
+  public RequestedChanges requested() {
+    return once(
+        RequestedChanges.class,
+        () ->
+            RequestedChanges.of(
+                deployed(),
+                goal(),
+                StateValues.of(state()),
+                context.target().admission().handChanges().named(),
+                isUpdate));
+  }
+
+  /** Returns the users whose passwords somebody has replaced in a Secret. */
+  public Set<String> rotatedPasswords() {
+    return IssuedCredentials.of(this).rotated();
   }
 
   /** Returns the stored plan, if there is one. */
@@ -109,18 +133,9 @@ public final class ClusterInspection implements AutoCloseable {
         : once(Deployed.class, () -> new Deployed(state().flatMap(this::stored))).plan();
   }
 
-  private Optional<ClusterPlan> stored(ConfigMap state) {
-    TargetContext target = context.target();
-    SecretSource secrets = new ClusterSecrets(context.client());
-    return OwnerObject.spec(state, target.providers().json(), secrets)
-        .map(
-            spec ->
-                DeployedPlan.of(
-                    state,
-                    spec,
-                    target.providers(),
-                    secrets,
-                    new FactsReader(target)::readDeployed));
+  private Optional<ClusterPlan> stored(ClusterState state) {
+    StateReader reader = new StateReader(context.target());
+    return reader.findSpec(state).map(spec -> reader.plan(state, spec));
   }
 
   /** Returns the plan of the existing nodes. Without the state, that is taken to be the goal. */
@@ -134,21 +149,21 @@ public final class ClusterInspection implements AutoCloseable {
         .filter(plan -> difference.hasData() || plan.spec().quorum() instanceof ExistingZooKeeper);
   }
 
-  public Optional<ConfigMap> state() {
-    return DeployedSpec.owner(plan().name(), difference.observed().all(ConfigMap.class));
+  public Optional<ClusterState> state() {
+    return difference.observed().state(plan().name());
   }
 
-  /** Returns the words of an annotation of the state, as it was read with the difference. */
-  Set<String> annotation(AnnotationKey key) {
-    return state().map(key::of).orElse(Set.of());
+  /** Returns a field of the state, as it was read with the difference. */
+  <T> T recorded(StateField<T> field) {
+    return StateValues.of(state()).read(field);
   }
 
-  DeploymentAnnotations annotations() {
-    return new DeploymentAnnotations(context.target(), plan());
+  StateStore annotations() {
+    return context.target().state();
   }
 
   ReplicationThrottle throttle() {
-    return ReplicationThrottle.of(context.target(), plan());
+    return ReplicationThrottle.of(context.target());
   }
 
   Optional<SecurityUpdater> security() {
@@ -297,11 +312,6 @@ public final class ClusterInspection implements AutoCloseable {
                             .map(TopicComparison::dynamicDefaults)
                             .orElse(Map.of())))
         .orElse(RiskContext.UNKNOWN);
-  }
-
-  /** Runs comparisons with the annotations that were read with the difference. */
-  public <T> T comparing(Supplier<T> comparisons) {
-    return context.target().annotationCache().with(state(), comparisons);
   }
 
   @Override

@@ -7,8 +7,8 @@ import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.setting.DynamicBrokerConfigs;
 import dev.slipway.kubernetes.internal.setting.KeptSettings;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
@@ -87,7 +87,7 @@ final class ConfigureBrokers implements DeploymentStep {
    */
   private static Set<String> update(Rollout rollout, ClusterAdmin admin, Set<String> restarted) {
     ProgressTracker tracker = rollout.context().tracker();
-    DeploymentAnnotations notes = rollout.annotations();
+    StateStore notes = rollout.annotations();
     DynamicBrokerConfigs running = new DynamicBrokerConfigs(rollout.plan(), admin, tracker);
     PlannedSettings settings = new PlannedSettings(rollout.difference().rendered());
     running.prepareRestarts(settings, notes);

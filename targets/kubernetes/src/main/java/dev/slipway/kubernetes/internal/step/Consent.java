@@ -3,12 +3,9 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StateValues;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 
 /**
  * The facts that show what the caller of a deployment has agreed to.
@@ -19,19 +16,15 @@ import java.util.function.Function;
  * @param notes returns what the deployment and earlier ones have recorded
  */
 public record Consent(
-    Difference difference,
-    Optional<ChangeSet> approved,
-    boolean finalizes,
-    Function<AnnotationKey, Set<String>> notes) {
+    Difference difference, Optional<ChangeSet> approved, boolean finalizes, StateValues notes) {
 
   public static Consent of(
-      DeployContext context, Difference difference, Optional<ChangeSet> approved) {
-    TargetContext target = context.target();
+      TargetContext target, Difference difference, Optional<ChangeSet> approved) {
     return new Consent(
         difference,
         approved,
         !target.options().transition().holdsBeforeFinalizing(),
-        new DeploymentAnnotations(target, difference.rendered().plan())::read);
+        target.state());
   }
 
   ClusterSpec spec() {

@@ -19,6 +19,10 @@ final class CreateNamespaces implements DeploymentStep {
 
   @Override
   public void run(Rollout rollout) {
-    rollout.apply(Kind.NAMESPACES);
+    run(rollout.context(), rollout.difference());
+  }
+
+  static void run(DeployContext context, Difference difference) {
+    context.applier().apply(difference.of(Kind.NAMESPACES));
   }
 }

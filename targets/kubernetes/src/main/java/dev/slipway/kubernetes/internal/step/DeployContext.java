@@ -12,12 +12,18 @@ import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StoredApproval;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The collaborators that all steps of one deployment use. */
+/**
+ * The collaborators that all steps of one deployment use.
+ *
+ * @param approval the approval that is stored while the deployment is unfinished
+ */
 public record DeployContext(
     TargetContext target,
     RequestExecutor requests,
@@ -25,11 +31,16 @@ public record DeployContext(
     Applier applier,
     DeploymentPlanner planner,
     ClusterStateReader reader,
-    ListenerUpdater listeners) {
+    ListenerUpdater listeners,
+    Optional<StoredApproval> approval) {
   /** Creates the collaborators, and starts the time limit of the deployment. */
   public static DeployContext of(ClusterSpec spec, TargetContext target, RequestExecutor requests) {
-    ProgressTracker tracker = target.begin();
-    target.admission().include(spec);
+    return of(spec, target, requests, target.begin());
+  }
+
+  /** Creates the collaborators for a deployment whose time limit has started. */
+  public static DeployContext of(
+      ClusterSpec spec, TargetContext target, RequestExecutor requests, ProgressTracker tracker) {
     Applier applier = new Applier(target.writer(), requests, tracker, target.options().force());
     return new DeployContext(
         target,
@@ -38,7 +49,27 @@ public record DeployContext(
         applier,
         new DeploymentPlanner(spec, target),
         new ClusterStateReader(target, requests, applier),
-        new ListenerUpdater(target, requests, tracker));
+        new ListenerUpdater(target, requests, tracker),
+        Optional.empty());
+  }
+
+  /** Returns the same deployment with the admission and the state of another context. */
+  public DeployContext with(TargetContext other) {
+    return new DeployContext(
+        other,
+        requests,
+        tracker,
+        new Applier(other.writer(), requests, tracker, other.options().force()),
+        planner,
+        reader,
+        new ListenerUpdater(other, requests, tracker),
+        approval);
+  }
+
+  /** Returns the same deployment with an approval to store. */
+  public DeployContext with(Optional<StoredApproval> stored) {
+    return new DeployContext(
+        target, requests, tracker, applier, planner, reader, listeners, stored);
   }
 
   public KubernetesClient client() {

@@ -85,11 +85,8 @@ public final class DeploymentSteps {
     AtomicReference<List<Work>> found = new AtomicReference<>(List.of());
     // The steps wait for requests, which therefore need other threads.
     try (RequestExecutor steps = new RequestExecutor()) {
-      return cluster.comparing(
-          () -> {
-            steps.run(() -> found.set(steps.atOnce(inspections)));
-            return Objects.requireNonNull(found.get()).stream().reduce(Work.NONE, Work::and);
-          });
+      steps.run(() -> found.set(steps.atOnce(inspections)));
+      return Objects.requireNonNull(found.get()).stream().reduce(Work.NONE, Work::and);
     }
   }
 
@@ -134,10 +131,10 @@ public final class DeploymentSteps {
   }
 
   /** Carries out the first step, which comes before the Lease. */
-  public static void createNamespaces(Rollout rollout) {
-    rollout.context().tracker().beginStep(BEFORE_LEASE.kind());
-    BEFORE_LEASE.run(rollout);
-    rollout.context().tracker().endStep();
+  public static void createNamespaces(DeployContext context, Difference difference) {
+    context.tracker().beginStep(Kind.NAMESPACES);
+    CreateNamespaces.run(context, difference);
+    context.tracker().endStep();
   }
 
   /** Carries out all other steps, while the Lease is held. */

@@ -10,7 +10,7 @@ import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Effect;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +47,7 @@ final class DrainBrokers implements DeploymentStep {
             Work.of(
                 Kind.DRAIN,
                 "removed brokers",
-                cluster.annotation(AnnotationKey.LEAVING).stream()
-                    .map(Integer::valueOf)
+                cluster.recorded(StateField.LEAVING).stream()
                     .filter(
                         broker -> scaling.isRemoved(broker) && !scaling.leaving().contains(broker))
                     .sorted()
@@ -92,7 +91,7 @@ final class DrainBrokers implements DeploymentStep {
         .orElseGet(
             () ->
                 !scaling.leaving().isEmpty()
-                    || !consent.notes().apply(AnnotationKey.LEAVING).isEmpty());
+                    || !consent.notes().read(StateField.LEAVING).isEmpty());
   }
 
   @Override

@@ -15,21 +15,17 @@ import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.setting.RunningVersions;
+import dev.slipway.kubernetes.internal.state.FeatureVersion;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.Effect;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Raises the feature versions of a KRaft cluster, unless the target holds before that. */
 final class FinalizeUpgrade implements DeploymentStep {
-  /** The word among the recorded features while they may not be enabled yet. */
-  private static final String PENDING = "pending";
 
   @Override
   public Kind kind() {
@@ -75,12 +71,11 @@ final class FinalizeUpgrade implements DeploymentStep {
 
   /** Returns the version of the features according to the state, if it is below another one. */
   private static Optional<String> recorded(ClusterInspection cluster, BrokerProtocol next) {
-    Set<String> recorded = cluster.annotation(AnnotationKey.FEATURES);
-    return recorded.contains(PENDING)
+    Optional<FeatureVersion> recorded = cluster.recorded(StateField.FEATURES);
+    return recorded.filter(FeatureVersion::isPending).isPresent()
         ? Optional.of("unknown")
-        : recorded.stream()
-            .flatMap(text -> BrokerProtocol.of(text).stream())
-            .findFirst()
+        : recorded
+            .map(FeatureVersion::version)
             .or(
                 () ->
                     cluster.deployed().flatMap(before -> BrokerProtocol.of(before.spec().kafka())))
@@ -114,33 +109,35 @@ final class FinalizeUpgrade implements DeploymentStep {
   private static void finishUpgrade(Rollout rollout, ClusterAdmin admin) {
     ClusterPlan plan = rollout.access().plan();
     ProgressTracker tracker = rollout.context().tracker();
-    DeploymentAnnotations notes = rollout.annotations();
+    StateStore notes = rollout.annotations();
     boolean holdsBeforeFinalizing = holds(rollout.context());
     Optional<BrokerProtocol> specified = BrokerProtocol.of(plan.spec().kafka());
-    if (holdsBeforeFinalizing && notes.read(AnnotationKey.FEATURES).isEmpty()) {
+    if (holdsBeforeFinalizing && notes.read(StateField.FEATURES).isEmpty()) {
       // The state of the cluster was deleted, and with it the record of its features.
       RunningVersions.unfinalized(plan, admin, false)
           .ifPresent(
               used -> {
-                notes.write(AnnotationKey.FEATURES, Set.of(used.toString()));
+                notes.write(StateField.FEATURES, Optional.of(FeatureVersion.enabled(used)));
                 recordHold(plan, true, notes);
               });
     }
     if (holdsBeforeFinalizing || specified.isEmpty()) {
       return;
     }
-    Set<String> next = features(plan.spec());
+    Optional<FeatureVersion> next = features(plan.spec());
     FeatureChange change =
         admin.finishUpgrade(
             specified.get(),
             tracker.left(),
-            () -> notes.write(AnnotationKey.FEATURES, pending(next)));
+            () ->
+                notes.write(
+                    StateField.FEATURES, Optional.of(new FeatureVersion(specified.get(), true))));
     if (change.refused().isPresent()) {
       tracker.report(
           "upgrade", "the cluster keeps its feature versions: " + change.refused().get());
       return;
     }
-    notes.write(AnnotationKey.FEATURES, next);
+    notes.write(StateField.FEATURES, next);
     if (!change.raised().isEmpty()) {
       tracker.report(
           "upgrade", "the feature versions are raised to " + String.join(", ", change.raised()));
@@ -151,32 +148,29 @@ final class FinalizeUpgrade implements DeploymentStep {
    * Records the features that a cluster uses before it is changed. They may not be recorded yet if
    * the cluster was created by {@code kubectl}, or by a deployment that was interrupted.
    */
-  static void recordFeatures(ClusterSpec deployed, DeploymentAnnotations notes) {
-    if (notes.read(AnnotationKey.FEATURES).isEmpty()) {
-      notes.write(AnnotationKey.FEATURES, features(deployed));
+  static void recordFeatures(ClusterSpec deployed, StateStore notes) {
+    if (notes.read(StateField.FEATURES).isEmpty()) {
+      notes.write(StateField.FEATURES, features(deployed));
     }
   }
 
   /** Stores whether a deployment leaves an upgrade or a migration before its finalization. */
-  static void recordHold(ClusterPlan plan, boolean holds, DeploymentAnnotations notes) {
+  static void recordHold(ClusterPlan plan, boolean holds, StateStore notes) {
     KafkaSpec kafka = plan.spec().kafka();
-    Set<String> used = notes.read(AnnotationKey.FEATURES);
+    Optional<FeatureVersion> used = notes.read(StateField.FEATURES);
     boolean isUnfinalized =
         plan.spec().migration().isPresent()
             || (plan.quorum() instanceof QuorumPlan.Kraft
-                ? !used.isEmpty() && !used.containsAll(features(plan.spec()))
+                ? used.flatMap(
+                        features ->
+                            BrokerProtocol.of(kafka)
+                                .filter(specified -> !specified.equals(features.version())))
+                    .isPresent()
                 : !BrokerProtocol.of(kafka).equals(BrokerProtocol.of(kafka.version())));
-    notes.write(AnnotationKey.HELD, holds && isUnfinalized ? Set.of("true") : Set.of());
+    notes.write(StateField.HELD, holds && isUnfinalized);
   }
 
-  /** Marks features as pending, so that the next deployment retries after a failure. */
-  private static Set<String> pending(Set<String> features) {
-    return Stream.concat(features.stream(), Stream.of(PENDING)).collect(Collectors.toSet());
-  }
-
-  private static Set<String> features(ClusterSpec spec) {
-    return BrokerProtocol.of(spec.kafka()).stream()
-        .map(BrokerProtocol::toString)
-        .collect(Collectors.toSet());
+  private static Optional<FeatureVersion> features(ClusterSpec spec) {
+    return BrokerProtocol.of(spec.kafka()).map(FeatureVersion::enabled);
   }
 }

@@ -1,5 +1,7 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.internal.user.PlannedUsers;
+import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.SecurityPlan;
 import dev.slipway.kubernetes.change.Step.Kind;
@@ -7,8 +9,10 @@ import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.credential.CredentialSources;
 import dev.slipway.kubernetes.internal.credential.SaslPasswords;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -29,13 +33,27 @@ final class IssueCredentials implements DeploymentStep {
   @Override
   public Work inspect(ClusterInspection cluster) {
     Difference difference = cluster.difference();
-    return Work.of(
-        Kind.CREDENTIALS,
-        "",
-        Stream.concat(
-                difference.of(Kind.CREDENTIALS).stream().map(difference::item),
-                cluster.security().stream().flatMap(own -> own.credentialChanges().stream()))
-            .toList());
+    IssuedCredentials issued = IssuedCredentials.of(cluster);
+    Work work =
+        Work.of(
+            Kind.CREDENTIALS,
+            "",
+            Stream.concat(
+                    difference.of(Kind.CREDENTIALS).stream().map(difference::item),
+                    issued.changes().stream())
+                .toList());
+    boolean replacesCa =
+        issued.lacksCa()
+            && cluster
+                .started()
+                .filter(PlannedUsers::isSecured)
+                .map(IssueCredentials::signingCa)
+                .equals(Optional.of(signingCa(cluster.plan())));
+    return replacesCa ? work.withRisk(Kind.CREDENTIALS, RiskCode.NEW_CA) : work;
+  }
+
+  private static Optional<Integer> signingCa(ClusterPlan plan) {
+    return plan.spec().security().map(SecuritySpec::caGeneration);
   }
 
   @Override

@@ -272,7 +272,7 @@ public final class ListenerUpdater {
    * same volumes would be throttled, too.
    */
   public void unthrottle(ClusterPlan plan) {
-    ReplicationThrottle throttle = ReplicationThrottle.of(target, plan);
+    ReplicationThrottle throttle = ReplicationThrottle.of(target);
     if (throttle.isRecorded()) {
       try (KubernetesAccess access = new KubernetesAccess(target, plan)) {
         sendRequests(access, admin -> throttle.lift(admin.replicas()));

@@ -1,12 +1,13 @@
 package dev.slipway.kubernetes.internal.step;
 
+import dev.slipway.core.json.SpecJson;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.MeshMigration;
-import dev.slipway.kubernetes.internal.observe.DeployedPlan;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
 import dev.slipway.kubernetes.mesh.MeshInspection;
 import dev.slipway.kubernetes.mesh.MeshReport;
+import dev.slipway.kubernetes.render.SecretSource;
 import java.util.stream.Stream;
 
 /**
@@ -32,12 +33,19 @@ public final class MeshTransition {
    */
   void allowBothSides(Difference difference) {
     RenderedPlan to = difference.rendered();
+    SpecJson json = context.target().providers().json();
     Stream<RenderedPlan> from =
-        DeployedPlan.of(
-            to.plan().name(),
-            difference.observed(),
-            context.target().providers(),
-            context.planner()::facts)
+        difference
+            .observed()
+            .state(to.plan().name())
+            .flatMap(
+                state ->
+                    state
+                        .maskedSpec(json)
+                        .map(
+                            spec ->
+                                state.plan(
+                                    spec, json, SecretSource.none(), context.planner()::facts)))
             .map(context.planner()::render)
             .stream();
     MeshMigration migration =

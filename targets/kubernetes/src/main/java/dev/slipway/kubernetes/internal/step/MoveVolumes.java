@@ -21,9 +21,9 @@ import dev.slipway.kubernetes.internal.preflight.StorageClassCheck;
 import dev.slipway.kubernetes.internal.preflight.VolumeMoveCheck;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.Permission;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Effect;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -258,7 +258,7 @@ final class MoveVolumes implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     if (!rollout.desired().isLast()
-        || rollout.annotations().read(AnnotationKey.MOVING_VOLUMES).isEmpty()) {
+        || rollout.annotations().read(StateField.MOVING_VOLUMES).isEmpty()) {
       return;
     }
     VolumeTrial.deleteAll(rollout);
@@ -279,7 +279,7 @@ final class MoveVolumes implements DeploymentStep {
                     .replaceVolumes(move.workload(), nodes, new NodeMove(rollout, move)));
       }
     }
-    rollout.annotations().write(AnnotationKey.GIVEN_UP_CLAIM, Set.of());
-    rollout.annotations().write(AnnotationKey.MOVING_VOLUMES, Set.of());
+    rollout.annotations().write(StateField.GIVEN_UP_CLAIM, Set.of());
+    rollout.annotations().write(StateField.MOVING_VOLUMES, Set.of());
   }
 }

@@ -17,9 +17,9 @@ import dev.slipway.kubernetes.internal.preflight.VolumeMoveCheck;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
 import dev.slipway.kubernetes.internal.restart.VolumeReplacement;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -131,7 +131,7 @@ final class NodeMove implements VolumeReplacement {
     VolumeTrial trial = early.filter(begun -> begun.isFor(pod)).orElseGet(() -> trial(node, pod));
     early = Optional.empty();
     require(node, VolumeMoveCheck.whyTooSmall(move, node, trial.run()));
-    context().tracker().reach(List.of(node.name(), move.word()));
+    context().tracker().reach(List.of(node.name(), move.goal()));
   }
 
   private void requireSpace(NodePlan broker, MoveSafety safety) {
@@ -273,7 +273,7 @@ final class NodeMove implements VolumeReplacement {
     }
     rollout
         .annotations()
-        .write(AnnotationKey.GIVEN_UP_CLAIM, Set.of(claim(node).getMetadata().getUid()));
+        .write(StateField.GIVEN_UP_CLAIM, Set.of(claim(node).getMetadata().getUid()));
     writer.delete(claim(node));
     writer.delete(pod);
     rollout

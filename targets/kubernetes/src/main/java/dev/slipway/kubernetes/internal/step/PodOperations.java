@@ -80,7 +80,7 @@ public record PodOperations(
                 new PlannedSettings(rollout.difference().rendered()),
                 broker -> requireVersion(broker, rollout),
                 ControllerRemoval.of(rollout.difference()),
-                ReplicationThrottle.of(context.target(), plan),
+                ReplicationThrottle.of(context.target()),
                 context.listeners(),
                 context.requests(),
                 context.tracker(),

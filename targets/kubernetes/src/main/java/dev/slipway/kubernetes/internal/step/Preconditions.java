@@ -12,7 +12,6 @@ import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.planning.DeploymentPlanner;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
@@ -92,12 +91,15 @@ public final class Preconditions {
    * on it, and whether they are possible.
    */
   private void requireKnown(Difference difference) {
-    DeployedSpec.requireReadable(planner.spec().name(), difference.observed(), target.providers());
+    difference
+        .observed()
+        .state(planner.spec().name())
+        .ifPresent(
+            state -> state.requireReadable(planner.spec().name(), target.providers().json()));
     if (!target.options().transition().takesOver()) {
       ForeignObjectReader foreign = new ForeignObjectReader(target.client());
       foreign.requireNoTakeover(
-          planner.spec(),
-          DeployedSpec.of(planner.spec().name(), difference.observed(), target.providers()));
+          planner.spec(), difference.observed().spec(planner.spec().name(), target.providers()));
       foreign.requireNoRelease(difference);
       MissingStateCheck.run(difference);
     }

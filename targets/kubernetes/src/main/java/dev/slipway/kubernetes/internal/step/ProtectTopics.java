@@ -3,10 +3,9 @@ package dev.slipway.kubernetes.internal.step;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.setting.KeptVolumes;
 import dev.slipway.kubernetes.internal.setting.TopicProtection;
+import dev.slipway.kubernetes.internal.state.StateField;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Optional;
 
@@ -32,7 +31,7 @@ final class ProtectTopics implements DeploymentStep {
     if (deployed.isPresent()
         && difference.observed().all(PersistentVolumeClaim.class).findAny().isPresent()) {
       protection.requireSafeStart(
-          deployed.get().spec(), cluster.annotation(AnnotationKey.TOPIC_SETTINGS));
+          deployed.get().spec(), cluster.recorded(StateField.TOPIC_SETTINGS));
     } else {
       KeptVolumes.read(difference.observed()).ifPresent(protection::requireSafeStart);
     }
@@ -50,9 +49,6 @@ final class ProtectTopics implements DeploymentStep {
                 context.withBrokers(
                     deployed,
                     "the topic configs that protect records from the new broker defaults can't be set",
-                    admin ->
-                        protection
-                            .requests()
-                            .apply(admin, new DeploymentAnnotations(context.target(), deployed))));
+                    admin -> protection.requests().apply(admin, context.target().state())));
   }
 }

@@ -2,7 +2,7 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -24,8 +24,8 @@ final class RecordVolumeMoves implements DeploymentStep {
       rollout
           .annotations()
           .write(
-              AnnotationKey.MOVING_VOLUMES,
-              moves.stream().map(VolumeMove::word).collect(Collectors.toSet()));
+              StateField.MOVING_VOLUMES,
+              moves.stream().map(VolumeMove::goal).collect(Collectors.toSet()));
     }
   }
 }

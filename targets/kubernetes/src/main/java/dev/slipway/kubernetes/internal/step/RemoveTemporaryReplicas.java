@@ -12,8 +12,8 @@ import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.setting.SecondCopies;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Effect;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
   @Override
   public Work inspect(ClusterInspection cluster) {
     Map<String, ChangeReason> topics = new TreeMap<>();
-    SecondCopies.topics(cluster.annotation(AnnotationKey.SECOND_COPIES))
+    SecondCopies.topics(cluster.recorded(StateField.SECOND_COPIES))
         .forEach(topic -> topics.put(topic, ChangeReason.LEFT_REPLICAS));
     if (restartsBrokersWithoutVolumes(cluster)) {
       Set<String> growing = AddReplicas.growing(cluster);
@@ -78,13 +78,13 @@ final class RemoveTemporaryReplicas implements DeploymentStep {
 
   @Override
   public boolean admits(Effect effect, Consent consent) {
-    return TemporaryReplicas.removal(() -> consent.notes().apply(AnnotationKey.SECOND_COPIES))
+    return TemporaryReplicas.removal(() -> consent.notes().read(StateField.SECOND_COPIES))
         .covers(effect);
   }
 
   @Override
   public void run(Rollout rollout) {
-    if (!rollout.annotations().read(AnnotationKey.SECOND_COPIES).isEmpty()) {
+    if (!rollout.annotations().read(StateField.SECOND_COPIES).isEmpty()) {
       rollout.setTopics(Optional.empty());
       rollout.withAllBrokers(
           admin ->

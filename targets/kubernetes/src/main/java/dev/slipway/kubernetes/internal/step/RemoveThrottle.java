@@ -7,7 +7,7 @@ import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.List;
 
 /** Removes the replication throttle that an interrupted call has left. */
@@ -20,7 +20,7 @@ final class RemoveThrottle implements DeploymentStep {
 
   @Override
   public Work inspect(ClusterInspection cluster) {
-    int topics = cluster.annotation(AnnotationKey.THROTTLED).size();
+    int topics = cluster.recorded(StateField.THROTTLED).size();
     return topics == 0
         ? Work.NONE
         : Work.of(

@@ -26,12 +26,12 @@ import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.preflight.RetainedVolumeCheck;
 import dev.slipway.kubernetes.internal.preflight.TerminatingClaimCheck;
 import dev.slipway.kubernetes.internal.preflight.UpgradePreflight;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ExemptNodes;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.setting.PlannedSettings;
 import dev.slipway.kubernetes.internal.setting.RunningVersions;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Effect;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
@@ -206,8 +206,7 @@ final class RestartPods implements DeploymentStep {
         restartWithBrokers(workload, outdated, rollout);
       } else if (workload.role() == NodeRole.BROKER && haveLostControllers(rollout)) {
         pods.restart().killAndRestart(workload);
-        new DeploymentAnnotations(rollout.context().target(), rollout.plan())
-            .write(AnnotationKey.WITHOUT_CONTROLLERS, Set.of());
+        rollout.context().target().state().write(StateField.WITHOUT_CONTROLLERS, false);
       } else {
         boolean later = rollout.restartsBrokersLater();
         if (workload.role() == NodeRole.BROKER && !outdated.isEmpty()) {
@@ -314,16 +313,13 @@ final class RestartPods implements DeploymentStep {
     ZooKeeperServerRemoval leaving = ZooKeeperServerRemoval.of(rollout.difference());
     context.applier().apply(leaving.set().stream().toList());
     pods.readiness().awaitGone(leaving.pods());
-    ZooKeeperResizer.end(
-        rollout.plan().spec(), new DeploymentAnnotations(context.target(), rollout.plan()));
+    ZooKeeperResizer.end(rollout.plan().spec(), context.target().state());
   }
 
   private static boolean haveLostControllers(Rollout rollout) {
     return MigrationSpec.phaseOf(rollout.plan().spec())
             .equals(Optional.of(MigrationSpec.Phase.CONTROLLER_REMOVAL))
-        && !new DeploymentAnnotations(rollout.context().target(), rollout.plan())
-            .read(AnnotationKey.WITHOUT_CONTROLLERS)
-            .isEmpty();
+        && rollout.context().target().state().read(StateField.WITHOUT_CONTROLLERS);
   }
 
   private static boolean losesMetadata(Rollout rollout) {
@@ -339,11 +335,10 @@ final class RestartPods implements DeploymentStep {
    */
   private static void restartWithBrokers(
       WorkloadPlan quorum, List<String> outdated, Rollout rollout) {
-    DeploymentAnnotations notes =
-        new DeploymentAnnotations(rollout.context().target(), rollout.plan());
-    notes.write(AnnotationKey.METADATA_LOST, Set.of("true"));
+    StateStore notes = rollout.context().target().state();
+    notes.write(StateField.METADATA_LOST, true);
     rollout.pods().restart().run(quorum, outdated);
     rollout.pods().restart().killAndRestart(rollout.plan().workload(NodeRole.BROKER).orElseThrow());
-    notes.write(AnnotationKey.METADATA_LOST, Set.of());
+    notes.write(StateField.METADATA_LOST, false);
   }
 }

@@ -6,14 +6,13 @@ import dev.slipway.core.model.MigrationSpec.Phase;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.NodeRequests;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -22,8 +21,7 @@ import java.util.function.Function;
  *
  * @param stored the specification with the phase that was begun last
  */
-record RollbackPreparation(
-    DeployContext context, ClusterSpec stored, DeploymentAnnotations annotations) {
+record RollbackPreparation(DeployContext context, ClusterSpec stored, StateStore annotations) {
   /**
    * The time after which controllers that can't be read are given up, if the user has chosen so.
    */
@@ -32,7 +30,7 @@ record RollbackPreparation(
   void prepare(Phase next, DesiredState desired) {
     if (MigrationSpec.controllersOf(stored).isEmpty()) {
       if (next == Phase.CONTROLLERS) {
-        annotations.write(AnnotationKey.STORES_DIFFERED, Set.of());
+        annotations.write(StateField.STORES_DIFFERED, false);
       }
       return;
     }
@@ -45,7 +43,7 @@ record RollbackPreparation(
     } else if (next == Phase.CONTROLLER_REMOVAL) {
       Optional<String> differences = withStores(NodeRequests.Stores::copyToZooKeeper);
       if (differences.isPresent()) {
-        annotations.write(AnnotationKey.STORES_DIFFERED, Set.of("true"));
+        annotations.write(StateField.STORES_DIFFERED, true);
         context
             .tracker()
             .report(
@@ -53,9 +51,7 @@ record RollbackPreparation(
                 "the metadata in ZooKeeper differed from the controllers' metadata, so the controllers' volumes are kept"
                     + differences.get());
       }
-      annotations.write(
-          AnnotationKey.WITHOUT_CONTROLLERS,
-          context.planner().skipsBrokerRollback() ? Set.of("true") : Set.of());
+      annotations.write(StateField.WITHOUT_CONTROLLERS, context.planner().skipsBrokerRollback());
     }
   }
 

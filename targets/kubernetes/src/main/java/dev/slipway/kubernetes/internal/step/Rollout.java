@@ -10,13 +10,11 @@ import dev.slipway.core.security.Credentials;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.observe.DeployedPlan;
-import dev.slipway.kubernetes.internal.observe.FactsReader;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.PodNames;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rollout implements AutoCloseable {
   private final DeployContext context;
   private final KubernetesAccess access;
-  private final ClusterLease lease;
+  private final Consumer<List<String>> remainingSteps;
   private final BrokerDecommission decommission;
   private final MeshTransition mesh;
   private final Optional<ClusterPlan> deployed;
@@ -46,29 +44,26 @@ public final class Rollout implements AutoCloseable {
   /**
    * Creates the pass.
    *
-   * @param lease has to be taken before the first step that is {@linkplain #begin begun}
+   * @param remainingSteps receives the titles of the remaining steps when a step {@linkplain #begin
+   *     begins}
    */
   public Rollout(
       DeployContext context,
       KubernetesAccess access,
       DesiredState desired,
       Difference difference,
-      ClusterLease lease) {
+      Consumer<List<String>> remainingSteps) {
     this.context = context;
     this.access = access;
     this.desired = desired;
     this.difference = difference;
     this.titles = DeploymentSteps.titles(difference);
-    this.lease = lease;
+    this.remainingSteps = remainingSteps;
     this.deployed =
-        DeployedPlan.of(
-                plan().name(),
-                difference.observed(),
-                context.target().providers(),
-                new FactsReader(context.target())::readDeployed)
+        new StateReader(context.target())
+            .maskedPlan(difference.observed().state(plan().name()))
             .or(() -> Optional.of(plan()).filter(planned -> difference.lacksState()));
-    deployed.ifPresent(context.target().admission()::include);
-    context.target().admission().include(plan());
+
     this.decommission = BrokerDecommission.of(difference, context);
     this.mesh = new MeshTransition(context);
   }
@@ -143,7 +138,7 @@ public final class Rollout implements AutoCloseable {
   void begin(DeploymentStep step) {
     current = step;
     context.tracker().beginStep(step.kind());
-    lease.recordSteps(remaining());
+    remainingSteps.accept(remaining());
     reportStep();
   }
 
@@ -198,12 +193,12 @@ public final class Rollout implements AutoCloseable {
     this.formerListeners = formerListeners;
   }
 
-  DeploymentAnnotations annotations() {
-    return new DeploymentAnnotations(context.target(), plan());
+  StateStore annotations() {
+    return context.target().state();
   }
 
   ReplicationThrottle throttle() {
-    return ReplicationThrottle.of(context.target(), plan());
+    return ReplicationThrottle.of(context.target());
   }
 
   /** Returns the planned topics as an earlier step has read them, unless that is outdated. */

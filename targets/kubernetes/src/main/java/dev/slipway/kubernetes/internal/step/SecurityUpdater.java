@@ -6,6 +6,7 @@ import dev.slipway.core.internal.layout.NodeLayout;
 import dev.slipway.core.internal.user.SharedPermissions;
 import dev.slipway.core.model.MonitoringSpec;
 import dev.slipway.core.model.PortSpec;
+import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.MonitoringPlan;
 import dev.slipway.core.plan.NodeRole;
@@ -30,11 +31,11 @@ import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.image.CredentialSecrets;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.SkippedEntities;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.math.BigInteger;
@@ -51,6 +52,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Compares and updates the credentials of a secured cluster, and the certificates and users of its
@@ -65,7 +67,7 @@ public final class SecurityUpdater {
   private final SecurityPlan plan;
   private final CredentialStore store;
   private final CredentialSources sources;
-  private final DeploymentAnnotations annotations;
+  private final StateStore annotations;
   private final ProgressTracker tracker;
   private final UpdateScope scope;
   private final SkippedEntities skipped;
@@ -82,7 +84,7 @@ public final class SecurityUpdater {
             new CredentialStore(
                 writer, plan, credentials -> metrics(target, plan, credentials, tracker)));
     this.sources = new CredentialSources(writer, plan, store);
-    this.annotations = new DeploymentAnnotations(target, plan.cluster());
+    this.annotations = target.state();
     this.tracker = tracker;
     this.scope = target.admission().updateScope();
     this.skipped = target.skipped();
@@ -149,9 +151,40 @@ public final class SecurityUpdater {
     return store.writeCertificates(former.with(complete(former, now).files()));
   }
 
-  public List<ChangeItem> credentialChanges() {
+  /** Returns what {@link #issue} would store. Nothing is changed. */
+  IssuedCredentials preview(KubernetesAccess access) {
+    Credentials stored = store.read();
     List<ChangeItem> pending = sources.pendingCertificates();
-    return pending.isEmpty() ? store.changes(complete(store.read(), Instant.now())) : pending;
+    Credentials next = pending.isEmpty() ? complete(stored, Instant.now()) : stored;
+    AcceptedPasswords planned = users(next, access);
+    Map<String, String> present = storedPasswords();
+    Set<String> withSource =
+        plan.spec().users().stream()
+            .filter(user -> user.passwordSecret().isPresent())
+            .map(UserSpec::name)
+            .collect(Collectors.toSet());
+    Set<String> generated = new HashSet<>();
+    Map<String, Boolean> given = new HashMap<>();
+    Set<String> unaccepted = new HashSet<>();
+    for (UserPlan user : plan.allUsers()) {
+      String name = user.name();
+      if (!present.containsKey(name) && !withSource.contains(name)) {
+        generated.add(name);
+      } else if (planned
+          .password(name)
+          .filter(password -> !password.equals(present.get(name)))
+          .isPresent()) {
+        given.put(name, planned.wasAccepted(name));
+      } else if (!planned.wasAccepted(name)) {
+        unaccepted.add(name);
+      }
+    }
+    return new IssuedCredentials(
+        pending.isEmpty() ? store.changes(next) : pending,
+        generated,
+        given,
+        unaccepted,
+        !stored.hasCa(plan.spec().caGeneration()));
   }
 
   /**
@@ -240,7 +273,7 @@ public final class SecurityUpdater {
           new CertificateReloader(plan, access, admin).deleteStoredPaths();
           AcceptedPasswords users = beginChange(access);
           admin.ensureUsers(annotations.admission().restrict(users), tracker.left());
-          annotations.write(AnnotationKey.PASSWORDS, users.recordedWith(scope::hasPrincipal));
+          annotations.write(StateField.PASSWORDS, users.recordedWith(scope::hasPrincipal));
           registerTemporaryListeners(access, admin);
           return true;
         });
@@ -286,22 +319,22 @@ public final class SecurityUpdater {
     recordPrincipals();
     AcceptedPasswords users = beginChange(access);
     inKafka.accept(users);
-    annotations.write(AnnotationKey.PASSWORDS, users.recordedWith(scope::hasPrincipal));
+    annotations.write(StateField.PASSWORDS, users.recordedWith(scope::hasPrincipal));
     forgetPrincipals();
   }
 
   /** Removes the principals in the scope from the record if the plan no longer has them. */
   private void forgetPrincipals() {
-    Set<String> principals = new HashSet<>(annotations.read(AnnotationKey.PRINCIPALS));
+    Set<String> principals = new HashSet<>(annotations.read(StateField.PRINCIPALS));
     principals.removeIf(scope::hasPrincipal);
     principals.addAll(SharedPermissions.managed(plan));
-    annotations.write(AnnotationKey.PRINCIPALS, principals);
+    annotations.write(StateField.PRINCIPALS, principals);
   }
 
   private void recordPrincipals() {
-    Set<String> principals = new HashSet<>(annotations.read(AnnotationKey.PRINCIPALS));
+    Set<String> principals = new HashSet<>(annotations.read(StateField.PRINCIPALS));
     principals.addAll(SharedPermissions.managed(plan));
-    annotations.write(AnnotationKey.PRINCIPALS, principals);
+    annotations.write(StateField.PRINCIPALS, principals);
   }
 
   private Map<String, BigInteger> reload(
@@ -371,14 +404,14 @@ public final class SecurityUpdater {
   /** Returns the users, after removing the passwords that they no longer have from the record. */
   private AcceptedPasswords beginChange(KubernetesAccess access) {
     AcceptedPasswords users = users(store.read(), access);
-    annotations.write(AnnotationKey.PASSWORDS, users.recordedWith(user -> false));
+    annotations.write(StateField.PASSWORDS, users.recordedWith(user -> false));
     return users;
   }
 
   private AcceptedPasswords users(Credentials stored, KubernetesAccess access) {
     return new AcceptedPasswords(
-        new StoredUsers(plan, stored, annotations.read(AnnotationKey.PRINCIPALS), access),
-        annotations.read(AnnotationKey.PASSWORDS));
+        new StoredUsers(plan, stored, annotations.read(StateField.PRINCIPALS), access),
+        annotations.read(StateField.PASSWORDS));
   }
 
   /**

@@ -12,9 +12,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.problem.RequestRefusedException;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.List;
 
 /**
@@ -29,8 +27,10 @@ public final class TopicValidation {
   /** Checks whether the running brokers judge topics as the planned ones will. */
   static boolean isConclusive(ClusterPlan running, Difference difference) {
     boolean isUnfinished =
-        DeployedSpec.owner(running.name(), difference.observed().all(ConfigMap.class))
-            .filter(state -> !AnnotationKey.UNFINISHED.of(state).isEmpty())
+        difference
+            .observed()
+            .state(running.name())
+            .filter(state -> state.read(StateField.UNFINISHED).isPresent())
             .isPresent();
     return SettingValues.deltas(
                 new Subject.Settings(),

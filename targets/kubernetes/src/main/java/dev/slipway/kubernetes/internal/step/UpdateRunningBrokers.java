@@ -37,7 +37,7 @@ final class UpdateRunningBrokers implements DeploymentStep {
 
   private static void update(ClusterPlan deployed, Rollout rollout) {
     DeployContext context = rollout.context();
-    ReplicationThrottle throttle = ReplicationThrottle.of(context.target(), deployed);
+    ReplicationThrottle throttle = ReplicationThrottle.of(context.target());
     try (KubernetesAccess access = new KubernetesAccess(context.target(), deployed);
         ClusterAdmin admin = access.admin()) {
       rollout.difference().topicProtection().requests().apply(admin, throttle.annotations());

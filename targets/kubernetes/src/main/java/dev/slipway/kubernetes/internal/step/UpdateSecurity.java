@@ -13,7 +13,7 @@ import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.KafkaChanges;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.change.PlannedChanges;
-import dev.slipway.kubernetes.internal.image.CredentialSecrets;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,10 @@ final class UpdateSecurity implements DeploymentStep {
                     admin -> security.certificateChanges(cluster.planned(), admin)))
         .ifPresent(changes::addAll);
     List<Delta> users =
-        readUsers(cluster).orElseGet(() -> PlannedChanges.users(cluster.started(), cluster.goal()));
+        withNewPasswords(
+            readUsers(cluster)
+                .orElseGet(() -> PlannedChanges.users(cluster.started(), cluster.goal())),
+            cluster);
     changes.addAll(KafkaChanges.ofUsers(users));
     return Work.of(Kind.SECURITY, "", changes).withValues(users);
   }
@@ -69,44 +72,51 @@ final class UpdateSecurity implements DeploymentStep {
               if (security.isPresent() && !logsIn) {
                 cluster.skip(NotCompared.Kind.PASSWORDS, NotCompared.Obstacle.OTHER_LISTENERS);
               }
-              return security.map(
-                  own ->
-                      withNewPasswords(own.userChanges(cluster.planned(), admin, logsIn), cluster));
+              return security.map(own -> own.userChanges(cluster.planned(), admin, logsIn));
             })
         .flatMap(users -> users);
   }
 
-  /** Adds the passwords of new users and of lost Secrets, which are yet to be issued. */
+  /**
+   * Adds the passwords that are yet to be stored in a Secret. One of a client replaces that which
+   * Kafka has.
+   */
   private static List<Delta> withNewPasswords(List<Delta> read, ClusterInspection cluster) {
-    if (cluster.difference().objects().isEmpty()) {
+    Optional<ClusterPlan> running = cluster.started().filter(PlannedUsers::isSecured);
+    if (running.isEmpty() || !PlannedUsers.isSecured(cluster.plan())) {
       return read;
     }
     SecurityPlan plan = SecurityPlan.of(cluster.plan()).orElseThrow();
-    Set<String> known =
-        PlannedUsers.of(cluster.running().orElseThrow()).stream()
-            .filter(user -> user.authentications().contains(Authentication.SCRAM_SHA_512))
+    Set<String> recorded = cluster.recorded(StateField.PRINCIPALS);
+    Set<String> ofClients =
+        SecurityPlan.of(running.get()).orElseThrow().users().stream()
+            .filter(
+                user ->
+                    hasPassword(user)
+                        && (cluster.difference().lacksState()
+                            || recorded.contains(user.principal())))
             .map(UserPlan::name)
             .collect(Collectors.toSet());
-    Set<String> missing =
-        cluster.difference().of(Kind.CREDENTIALS).stream()
-            .filter(secret -> cluster.difference().observed().like(secret).isEmpty())
-            .map(secret -> secret.getMetadata().getName())
-            .collect(Collectors.toSet());
+    IssuedCredentials issued = IssuedCredentials.of(cluster);
     Set<Subject> listed = read.stream().map(Delta::subject).collect(Collectors.toSet());
     UpdateScope scope = cluster.context().target().admission().updateScope();
-    Set<String> withPassword = cluster.security().orElseThrow().storedPasswords().keySet();
     List<Delta> all = new ArrayList<>(read);
     for (UserPlan user : plan.allUsers()) {
-      Subject password = new Subject.Password("User:" + user.name());
-      if (user.authentications().contains(Authentication.SCRAM_SHA_512)
+      String name = user.name();
+      Subject password = new Subject.Password("User:" + name);
+      if (hasPassword(user)
           && scope.hasPrincipal(user.principal())
           && !listed.contains(password)
-          && (missing.contains(new CredentialSecrets(plan).ofUser(user.name()))
-              || (!known.contains(user.name()) && !withPassword.contains(user.name())))) {
-        all.add(Delta.of(password, "password", null, Secrets.MASK));
+          && (issued.generated().contains(name) || issued.given().containsKey(name))) {
+        boolean replaces = ofClients.contains(name) && !issued.given().getOrDefault(name, false);
+        all.add(Delta.of(password, "password", replaces ? Secrets.MASK : null, Secrets.MASK));
       }
     }
     return all;
+  }
+
+  private static boolean hasPassword(UserPlan user) {
+    return user.authentications().contains(Authentication.SCRAM_SHA_512);
   }
 
   @Override

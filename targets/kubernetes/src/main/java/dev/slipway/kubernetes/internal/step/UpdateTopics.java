@@ -22,11 +22,11 @@ import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.setting.TopicComparison;
 import dev.slipway.kubernetes.internal.setting.TopicSettings;
+import dev.slipway.kubernetes.internal.state.StateField;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -173,7 +173,7 @@ final class UpdateTopics implements DeploymentStep {
   private static void update(Rollout rollout, ClusterAdmin admin) {
     ClusterPlan plan = rollout.plan();
     ProgressTracker tracker = rollout.context().tracker();
-    DeploymentAnnotations notes = rollout.annotations();
+    StateStore notes = rollout.annotations();
     TopicComparison topics =
         TopicComparison.of(rollout.deployedSpec(), plan, candidates(rollout), admin, notes);
     rollout.context().target().skipped().addAll(topics.selection().skipped(), tracker);
@@ -188,8 +188,7 @@ final class UpdateTopics implements DeploymentStep {
     if (!plan.topics().isEmpty()) {
       tracker.report("topics", "all topics exist");
     }
-    notes.write(
-        AnnotationKey.REQUESTED, notes.admission().handChanges().requested().removedDenials());
+    notes.write(StateField.REQUESTED, notes.admission().handChanges().requested().removedDenials());
     reportLeaderless(admin, tracker);
   }
 

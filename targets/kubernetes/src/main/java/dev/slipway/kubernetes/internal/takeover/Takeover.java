@@ -11,27 +11,29 @@ import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.Locked;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.engine.ClusterDeployer;
 import dev.slipway.kubernetes.internal.engine.RetryLoop;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.preflight.KafkaUpgrade;
 import dev.slipway.kubernetes.internal.preflight.UpgradePreflight;
 import dev.slipway.kubernetes.internal.session.ChangeEvent;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PagedList;
 import dev.slipway.kubernetes.internal.session.PodNames;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
+import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.EndedPods;
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.manifest.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -41,8 +43,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -114,7 +116,8 @@ public final class Takeover {
                 .map(set -> target.client().resource(set).get())
                 .allMatch(set -> set == null || Ownership.isOf(spec.name(), set));
     return (isAdopted
-            ? ClusterDeployer.diff(takeover.plan().spec(), target)
+            ? ClusterDeployer.diff(
+                takeover.plan().spec(), TargetContext.of(target.options(), ClusterRef.of(spec)))
             : takeover.changes(target.providers().json()))
         .withNotCompared(unchecked)
         .toChanges();
@@ -131,9 +134,8 @@ public final class Takeover {
     TakeoverPlan takeover = TakeoverPlan.of(foreign, spec, target);
     target.warnings().log(takeover.plan());
     ProgressTracker tracker = target.begin();
-    Adoption adoption = new Adoption(target, takeover, tracker);
     if (stored.isEmpty()) {
-      adoption.requirePossible();
+      new Adoption(target, takeover, tracker).requirePossible();
     }
     requireKeptVolumes(Takeover::isForeign);
     checkUpgrade(takeover.plan(), tracker);
@@ -144,20 +146,22 @@ public final class Takeover {
         state,
         "the takeover",
         tracker,
-        () -> {
-          state.write(target);
+        call -> {
+          state.write(call);
           tracker.report("adopt", "saved the release's objects for a rollback");
-          adoption.run();
+          new Adoption(call, takeover, tracker).run();
         });
-    ClusterDeployer.deploy(takeover.plan().spec(), target.newCall()).close();
+    ClusterDeployer.deploy(
+            takeover.plan().spec(), TargetContext.of(target.options(), ClusterRef.of(spec)))
+        .close();
     runWithLease(
         state,
         "the takeover",
         tracker,
-        () -> {
+        call -> {
           // Another caller may have rolled it back since the deployment.
           if (current().filter(now -> now.phase() == TakeoverState.Phase.REPLACING).isPresent()) {
-            state.in(TakeoverState.Phase.REPLACED).write(target);
+            state.in(TakeoverState.Phase.REPLACED).write(call);
           }
         });
   }
@@ -181,10 +185,10 @@ public final class Takeover {
         state,
         purpose,
         tracker,
-        () -> {
-          state.write(target);
-          new TakeoverRollback(target, state, tracker).run();
-          state.delete(target);
+        call -> {
+          state.write(call);
+          new TakeoverRollback(call, state, tracker).run();
+          state.delete(call);
         });
   }
 
@@ -201,7 +205,8 @@ public final class Takeover {
     TakeoverState state = stored.orElseThrow().in(TakeoverState.Phase.FINISHING);
     ProgressTracker tracker = target.begin();
     ClusterSpec deployed =
-        DeployedSpec.read(target, state.cluster(), foreign.spec().namespaces().kafka())
+        new StateReader(target)
+            .spec(new ClusterRef(state.cluster(), foreign.spec().namespaces().kafka()))
             .orElseThrow(
                 () ->
                     new ApplyException(
@@ -222,22 +227,21 @@ public final class Takeover {
         state,
         purpose,
         tracker,
-        () -> {
-          state.write(target);
-          result.set(detach.apply(target.writer()));
+        call -> {
+          state.write(call);
+          result.set(detach.apply(call.writer()));
           tracker.report("finish", "the cluster is detached from the Helm release");
           // A repeated deployment has recorded the features of the new version, which Kafka doesn't
           // use yet.
-          new DeploymentAnnotations(target, Planner.adopt(deployed, foreign.facts()))
-              .write(DeploymentAnnotations.AnnotationKey.FEATURES, Set.of());
+          call.state().write(StateField.FEATURES, Optional.empty());
         });
     ClusterDeployer.deploy(
             state.holdsProtocol()
                 ? MigrationCopies.withoutSetting(deployed, BrokerProtocol.SETTING)
                 : deployed,
-            TargetContext.of(options, target.cluster()))
+            TargetContext.of(options, ClusterRef.of(deployed)))
         .close();
-    runWithLease(state, purpose, target.begin(), () -> state.delete(target));
+    runWithLease(state, purpose, target.begin(), call -> state.delete(call));
     return Objects.requireNonNull(result.get());
   }
 
@@ -290,21 +294,22 @@ public final class Takeover {
   }
 
   private void runWithLease(
-      TakeoverState state, String purpose, ProgressTracker tracker, Runnable work) {
-    try (ClusterLease lease =
-        target.lease(
-            Planner.adopt(
-                foreign.spec().toBuilder().name(state.cluster()).build(), foreign.facts()),
-            purpose)) {
-      lease.awaitExpiry(tracker);
-      lease.takeInTurn(tracker);
+      TakeoverState state, String purpose, ProgressTracker tracker, Consumer<TargetContext> work) {
+    Request request =
+        Request.of(state.cluster(), target.cluster().namespace(), purpose)
+            .including(
+                Planner.adopt(
+                    foreign.spec().toBuilder().name(state.cluster()).build(), foreign.facts()))
+            .accepting(Acceptance.deleting(object -> !Acceptance.holdsData(object)));
+    try (Call call = Call.open(target, request)) {
+      call.awaitExpiry(tracker);
+      Locked locked = call.lock(tracker);
       TakeoverChecks.requireNotFinishing(
           state.cluster(), state.phase(), current().map(TakeoverState::phase));
-      target.admission().accept(Acceptance.deleting(object -> !Acceptance.holdsData(object)));
       RetryLoop.of(
           tracker,
           () -> {
-            work.run();
+            work.accept(locked.target());
             return true;
           });
     }

@@ -4,9 +4,10 @@ import dev.slipway.core.model.NamespacesSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
-import dev.slipway.kubernetes.internal.observe.DeployedSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.restart.RollbackRestart;
+import dev.slipway.kubernetes.internal.session.ClusterRef;
 import dev.slipway.kubernetes.internal.session.FieldManagers;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -83,7 +84,8 @@ record TakeoverRollback(TargetContext target, TakeoverState state, ProgressTrack
 
   private void restartPods() {
     // Without a stored specification, no pod was replaced.
-    DeployedSpec.read(target, state.cluster(), state.foreign().spec().namespaces().kafka())
+    new StateReader(target)
+        .spec(new ClusterRef(state.cluster(), state.foreign().spec().namespaces().kafka()))
         .ifPresent(
             deployed -> {
               ClusterPlan plan = Planner.adopt(deployed, state.foreign().facts());

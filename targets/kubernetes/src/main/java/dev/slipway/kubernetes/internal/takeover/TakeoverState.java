@@ -12,7 +12,7 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.image.DataGuard;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.state.StateLocation;
+import dev.slipway.kubernetes.internal.state.origin.StateLocation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -4,17 +4,16 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.AclPlan;
+import dev.slipway.kubernetes.internal.state.UnappliedChange;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,44 +21,36 @@ import java.util.stream.Stream;
  * Decides whether the caller has asked for a change that deletes records or removes a denial. It
  * compares three values: the stored specification, the given one, and the cluster.
  *
- * <p>A call stores its specification before Kafka has it. So it also stores {@link #words}, by
+ * <p>A call stores its specification before Kafka has it. So it also stores {@link #unapplied}, by
  * which the next call tells a value that is still to be replaced from one that was set by hand.
  */
 public final class RequestedValues {
 
   /** The request of a call that changes no value. */
   public static final RequestedValues NONE =
-      new RequestedValues(
-          Optional::empty, SpecifiedValues.NONE, Set.of(), change -> false, Set.of());
-
-  /** A setting, the value that is replaced, and the new one. */
-  private static final Pattern WORD = Pattern.compile("(.*)=(.*)>.*");
+      new RequestedValues(Optional::empty, SpecifiedValues.NONE, Set.of(), change -> false);
 
   private final Supplier<Optional<SpecifiedValues>> stored;
   private final SpecifiedValues given;
-  private final Set<String> unfinished;
+  private final Set<UnappliedChange> unfinished;
   private final Predicate<Delta> isPending;
-  private final Set<String> lifted;
 
   /**
    * Creates the request of a call.
    *
    * @param stored returns the values before the call, each time the same; empty if they are unknown
-   * @param unfinished the words that unfinished calls have stored
+   * @param unfinished the changes that unfinished calls have stored
    * @param isPending checks for a change that the caller of an unfinished update has accepted
-   * @param lifted the principals whose denials the caller has asked to remove
    */
   public RequestedValues(
       Supplier<Optional<SpecifiedValues>> stored,
       SpecifiedValues given,
-      Set<String> unfinished,
-      Predicate<Delta> isPending,
-      Set<String> lifted) {
+      Set<UnappliedChange> unfinished,
+      Predicate<Delta> isPending) {
     this.stored = stored;
     this.given = given;
     this.unfinished = unfinished;
     this.isPending = isPending;
-    this.lifted = lifted;
   }
 
   /**
@@ -73,7 +64,7 @@ public final class RequestedValues {
         .filter(
             key ->
                 changes(key)
-                    || unfinished.contains(word(key, present))
+                    || unfinished.contains(replacement(key, present))
                     || (change.after().isEmpty() && isFormerDefault(key.ofBrokers(), present))
                     || isPending.test(change))
         .isPresent();
@@ -84,7 +75,7 @@ public final class RequestedValues {
    * meanwhile.
    */
   private boolean isFormerDefault(SettingKey key, String value) {
-    return unfinished.contains(word(key, value))
+    return unfinished.contains(replacement(key, value))
         || (changes(key)
             && SettingValues.areSame(key.name(), value, stored.get().orElseThrow().effective(key)));
   }
@@ -92,8 +83,7 @@ public final class RequestedValues {
   /** Checks whether the caller has asked for the removal of a DENY ACL. */
   public boolean removes(AclPlan denial) {
     String digest = SpecifiedValues.digest(denial);
-    return lifted.contains(denial.user())
-        || unfinished.contains(digest)
+    return unfinished.contains(new UnappliedChange.Denial(digest))
         || stored.get().filter(former -> former.denials().contains(digest)).isPresent();
   }
 
@@ -101,26 +91,24 @@ public final class RequestedValues {
     return stored.get().filter(former -> !former.own(key).equals(given.own(key))).isPresent();
   }
 
-  private String word(SettingKey key, String present) {
-    return key + "=" + key.encode(present) + ">" + key.encode(given.effective(key));
+  private UnappliedChange replacement(SettingKey key, String present) {
+    return new UnappliedChange.Value(
+        key.toStored(), key.canonical(present), key.canonical(given.effective(key)));
   }
 
   /**
-   * Returns a word for each requested change that deletes records, with its two values, and one for
-   * each removed denial.
+   * Returns each requested change that deletes records, and each removed denial.
    *
    * @param listed further changes, with the values that the cluster has
    * @param made the changes that Kafka has got already, which are left out
    */
-  public Set<String> words(Collection<Delta> listed, Collection<Delta> made) {
+  public Set<UnappliedChange> unapplied(Collection<Delta> listed, Collection<Delta> made) {
     List<Map.Entry<SettingKey, String>> replaced = new ArrayList<>();
-    for (String word : unfinished) {
-      Matcher parts = WORD.matcher(word);
-      if (parts.matches()) {
-        String value = SettingKey.decode(parts.group(2));
-        SettingKey.parse(parts.group(1))
-            .filter(key -> changes(key) || word.equals(word(key, value)))
-            .ifPresent(key -> replaced.add(Map.entry(key, value)));
+    for (UnappliedChange change : unfinished) {
+      if (change instanceof UnappliedChange.Value value) {
+        SettingKey.of(value.setting())
+            .filter(key -> changes(key) || value.equals(replacement(key, value.before())))
+            .ifPresent(key -> replaced.add(Map.entry(key, value.before())));
       }
     }
     stored
@@ -137,22 +125,28 @@ public final class RequestedValues {
                 .ifPresent(replaced::add));
     Set<SettingKey> done =
         made.stream().flatMap(change -> SettingKey.of(change).stream()).collect(Collectors.toSet());
-    Set<String> words = new TreeSet<>(removedDenials());
+    Set<UnappliedChange> unapplied = new HashSet<>(removedDenials());
     for (Map.Entry<SettingKey, String> value : replaced) {
       SettingKey key = value.getKey();
       if (!done.contains(key)
           && Retentions.isStricter(key.name(), given.effective(key), value.getValue())) {
-        words.add(word(key, value.getValue()));
+        unapplied.add(replacement(key, value.getValue()));
       }
     }
-    return words;
+    return unapplied;
   }
 
-  /** Returns the words for the denials that this call or an unfinished one removes. */
-  public Set<String> removedDenials() {
+  /** Returns the denials that this call or an unfinished one removes. */
+  public Set<UnappliedChange> removedDenials() {
     return Stream.concat(
-            unfinished.stream(), stored.get().stream().flatMap(former -> former.denials().stream()))
-        .filter(word -> word.startsWith(SpecifiedValues.DENIAL) && !given.denials().contains(word))
+            unfinished.stream(),
+            stored.get().stream()
+                .flatMap(former -> former.denials().stream())
+                .map(UnappliedChange.Denial::new))
+        .filter(
+            change ->
+                change instanceof UnappliedChange.Denial denial
+                    && !given.denials().contains(denial.digest()))
         .collect(Collectors.toSet());
   }
 }

@@ -3,9 +3,7 @@ package dev.slipway.kubernetes.internal.write;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.SettingValues;
 import dev.slipway.core.internal.write.Retentions;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import dev.slipway.kubernetes.internal.state.TopicSetting;
 import java.util.Optional;
 
 /**
@@ -22,29 +20,22 @@ record SettingKey(String topic, String name) {
         .map(name -> new SettingKey(change.subject().name(), name));
   }
 
-  /** Reads {@code topic/setting}; empty for a setting that only a later version knows. */
-  static Optional<SettingKey> parse(String text) {
-    int slash = text.indexOf('/');
-    return Optional.of(text.substring(slash + 1))
-        .filter(name -> slash >= 0 && Retentions.OF_TOPICS.contains(name))
-        .map(name -> new SettingKey(text.substring(0, slash), name));
+  /** Returns a stored setting; empty for one that only a later version knows. */
+  static Optional<SettingKey> of(TopicSetting stored) {
+    return Optional.of(new SettingKey(stored.topic(), stored.name()))
+        .filter(key -> Retentions.OF_TOPICS.contains(key.name));
   }
 
   SettingKey ofBrokers() {
     return new SettingKey("", name);
   }
 
-  /** Returns a value as a part of a word in an annotation. */
-  String encode(String value) {
-    return URLEncoder.encode(SettingValues.canonical(name, value), StandardCharsets.UTF_8);
+  TopicSetting toStored() {
+    return new TopicSetting(topic, name);
   }
 
-  static String decode(String encoded) {
-    return URLDecoder.decode(encoded, StandardCharsets.UTF_8);
-  }
-
-  @Override
-  public String toString() {
-    return topic + "/" + name;
+  /** Returns the form of a value that is stored and compared. */
+  String canonical(String value) {
+    return SettingValues.canonical(name, value);
   }
 }

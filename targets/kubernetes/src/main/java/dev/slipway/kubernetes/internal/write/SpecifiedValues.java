@@ -6,20 +6,19 @@ import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
+import dev.slipway.kubernetes.internal.state.KeptValues;
+import dev.slipway.kubernetes.internal.state.TopicSetting;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** The values of a specification that decide which records stay, and who is denied. */
 public final class SpecifiedValues {
 
-  static final String DENIAL = "deny:";
   static final SpecifiedValues NONE = new SpecifiedValues(Map.of(), Set.of());
 
   private final Map<SettingKey, String> settings;
@@ -53,24 +52,20 @@ public final class SpecifiedValues {
             .collect(Collectors.toSet()));
   }
 
-  /** Reads the {@link #words()} of an annotation. */
-  public static SpecifiedValues of(Collection<String> words) {
+  /** Returns the values that a deleted cluster has left. */
+  public static SpecifiedValues ofKept(KeptValues kept) {
     Map<SettingKey, String> settings = new HashMap<>();
-    for (String word : words) {
-      int sign = word.indexOf('=');
-      SettingKey.parse(word.substring(0, Math.max(0, sign)))
-          .ifPresent(key -> settings.put(key, SettingKey.decode(word.substring(sign + 1))));
-    }
-    return new SpecifiedValues(
-        settings,
-        words.stream().filter(word -> word.startsWith(DENIAL)).collect(Collectors.toSet()));
+    kept.settings()
+        .forEach(
+            (setting, value) -> SettingKey.of(setting).ifPresent(key -> settings.put(key, value)));
+    return new SpecifiedValues(settings, kept.denials());
   }
 
-  /** Returns a word for each value and denial. */
-  public Set<String> words() {
-    Set<String> words = new TreeSet<>(denials);
-    settings.forEach((key, value) -> words.add(key + "=" + key.encode(value)));
-    return words;
+  /** Returns what a deleted cluster leaves on a claim. */
+  public KeptValues toKept() {
+    Map<TopicSetting, String> stored = new HashMap<>();
+    settings.forEach((key, value) -> stored.put(key.toStored(), key.canonical(value)));
+    return new KeptValues(stored, denials);
   }
 
   /** Returns the values of a cluster that has these defaults, but no topics and users yet. */
@@ -91,9 +86,9 @@ public final class SpecifiedValues {
             Collectors.toMap(Retentions::ofBrokers, name -> effective(new SettingKey("", name))));
   }
 
-  /** Returns the settings that have a value, as {@code topic/setting}. */
-  public Set<String> names() {
-    return keys().stream().map(SettingKey::toString).collect(Collectors.toSet());
+  /** Returns the settings that have a value. */
+  public Set<TopicSetting> names() {
+    return keys().stream().map(SettingKey::toStored).collect(Collectors.toSet());
   }
 
   Set<SettingKey> keys() {
@@ -125,6 +120,6 @@ public final class SpecifiedValues {
             Boolean.toString(acl.isPrefix()),
             acl.operation(),
             acl.host());
-    return DENIAL + UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
   }
 }

@@ -2,11 +2,15 @@ package dev.slipway.kubernetes.internal.write;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.internal.user.PlannedUsers;
 import dev.slipway.core.internal.user.QuotaEntity;
+import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The topics and users that a call compares with its specification and changes. Others keep what
@@ -39,7 +43,21 @@ public record UpdateScope(
    * @param names their names in the specification
    * @param principals their present and former names in Kafka, without {@code User:}
    */
-  public record Users(Set<String> names, Set<String> principals) {}
+  public record Users(Set<String> names, Set<String> principals) {
+    /** Returns some users, with the principals that they have in some plans. */
+    public static Users of(
+        Set<String> names, List<ClusterPlan> plans, Set<String> furtherPrincipals) {
+      Set<String> principals = new TreeSet<>(names);
+      if (!names.isEmpty()) {
+        plans.stream()
+            .flatMap(plan -> PlannedUsers.of(plan).stream())
+            .filter(user -> names.contains(user.name()))
+            .forEach(user -> principals.add(user.principal()));
+      }
+      principals.addAll(furtherPrincipals);
+      return new Users(names, principals);
+    }
+  }
 
   /** Creates a scope in which other topics keep their numbers of replicas. */
   public UpdateScope(

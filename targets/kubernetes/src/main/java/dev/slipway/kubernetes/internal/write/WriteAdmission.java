@@ -7,20 +7,16 @@ import dev.slipway.core.internal.user.ScopedUsers;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.KafkaWrite;
-import dev.slipway.core.internal.write.Retentions;
-import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.probe.UserUpdate;
-import dev.slipway.core.problem.ApplyException;
+import dev.slipway.kubernetes.internal.risk.RiskCode;
+import dev.slipway.kubernetes.internal.state.UnappliedChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Decides for each request of one call whether it may change Kubernetes or Kafka. It sends no
@@ -34,66 +30,60 @@ import org.jspecify.annotations.Nullable;
  *   <li>if it undoes one of the {@link HandChanges} that stay.
  * </ul>
  *
- * <p>A call begins without the Lease, with the namespace of the brokers, and with no accepted
- * effect. So code that declares nothing can change nothing.
+ * <p>An admission is immutable. Only {@code Call} creates one with the Lease, for a {@link
+ * Request}.
  */
 public final class WriteAdmission implements KafkaAdmission {
+  private final Request request;
+  private final WriteScope scope;
+  private final UpdateScope updateScope;
+  private final Optional<HeldLease> lease;
+  private final Acceptance undone;
+  private final WriteLog log;
 
-  private volatile WriteScope scope;
-  private volatile @Nullable HeldLease lease;
-  private volatile BooleanSupplier isLeaseImpossible = () -> false;
-  private volatile Acceptance accepted = Acceptance.nothing();
-  private volatile Acceptance undone = Acceptance.nothing();
-  private volatile UpdateScope updateScope = UpdateScope.ALL;
-  private volatile Optional<HandChanges> handChanges = Optional.empty();
-  private final WriteLog log = new WriteLog();
+  private WriteAdmission(
+      Request request, Optional<HeldLease> lease, Acceptance undone, WriteLog log) {
+    this.request = request;
+    this.scope = request.namespaces();
+    this.updateScope = request.scope();
+    this.lease = lease;
+    this.undone = undone;
+    this.log = log;
+  }
 
-  /** The deletions of the settings that this call has written with the value that they had. */
-  private final Set<Delta> unchanged = ConcurrentHashMap.newKeySet();
-
-  /** Creates the admission of a call for the cluster whose brokers are in a namespace. */
-  public WriteAdmission(String cluster, String namespace) {
-    this.scope = WriteScope.of(cluster, namespace);
+  /**
+   * Returns the admission of a new call, which only reads the cluster whose brokers are in a
+   * namespace.
+   */
+  public static WriteAdmission withoutLease(String cluster, String namespace) {
+    return new WriteAdmission(
+        Request.of(cluster, namespace, ""), Optional.empty(), Acceptance.nothing(), new WriteLog());
   }
 
   /** The Lease of a cluster, which a call has taken. */
   public interface HeldLease {
     /** Throws unless the Lease was renewed so recently that nobody else can have taken it. */
     void requireRecent();
-  }
 
-  /** Admits requests while this Lease is renewed. */
-  public synchronized void hold(HeldLease taken) {
-    if (lease != null && !taken.equals(lease)) {
-      throw new IllegalStateException(
-          "Two calls share one admission. Use TargetContext.newCall().");
-    }
-    lease = taken;
-  }
-
-  /** Admits no further request under this Lease. */
-  public synchronized void release(HeldLease released) {
-    if (released.equals(lease)) {
-      lease = null;
+    /** Checks whether the call has given the Lease up. */
+    default boolean isReleased() {
+      return false;
     }
   }
 
-  /**
-   * Admits requests without the Lease if its namespace is missing or being deleted. No other caller
-   * can take the Lease then.
-   */
-  public void waiveLeaseIf(BooleanSupplier isNamespaceDeleted) {
-    isLeaseImpossible = isNamespaceDeleted;
+  /** Returns an admission of the same call for a comparison, which has no Lease. */
+  public WriteAdmission comparing(Request other) {
+    return new WriteAdmission(other, Optional.empty(), Acceptance.nothing(), log);
   }
 
-  /** Adds the namespace of ZooKeeper, if the specification is that of the named cluster. */
-  public synchronized void include(ClusterSpec spec) {
-    scope = scope.with(spec, List.of());
+  /** Returns an admission of the same call that admits a request while a Lease is renewed. */
+  public WriteAdmission under(HeldLease held, Request other) {
+    return new WriteAdmission(other, Optional.of(held), Acceptance.nothing(), log);
   }
 
-  /** Adds the namespaces of ZooKeeper and of clients, if the plan is that of the named cluster. */
-  public synchronized void include(ClusterPlan plan) {
-    scope = scope.with(plan.spec(), plan.clientNamespaces());
+  /** Returns a copy that also accepts the undoing of a temporary change that Slipway has made. */
+  public WriteAdmission undoing(Acceptance effects) {
+    return new WriteAdmission(request, lease, undone.or(effects), log);
   }
 
   /** Checks whether the call may change an object, if it holds the Lease. */
@@ -101,22 +91,17 @@ public final class WriteAdmission implements KafkaAdmission {
     return scope.permitsChange(object);
   }
 
-  /** Sets the topics and users that the call compares and changes. */
-  public void limitTo(UpdateScope entities) {
-    updateScope = entities;
-  }
-
   public UpdateScope updateScope() {
     return updateScope;
   }
 
-  /** Sets what the call does with changes by hand. Without it, the call removes no DENY ACL. */
-  public void setHandChanges(HandChanges decisions) {
-    handChanges = Optional.of(decisions);
+  public HandChanges handChanges() {
+    return request.handChanges().orElse(HandChanges.UNREQUESTED);
   }
 
-  public HandChanges handChanges() {
-    return handChanges.orElseGet(HandChanges::unrequested);
+  /** Returns the changes that delete records or remove a denial, which the next call continues. */
+  public Set<UnappliedChange> unappliedChanges() {
+    return handChanges().unapplied(log.deletingRecords());
   }
 
   /**
@@ -129,22 +114,6 @@ public final class WriteAdmission implements KafkaAdmission {
   /** Returns what the admitted requests change. */
   public WriteLog log() {
     return log;
-  }
-
-  /** Sets the effects that the call has accepted. */
-  public void accept(Acceptance effects) {
-    accepted = effects;
-  }
-
-  /** Accepts further effects while an action undoes a temporary change that Slipway has made. */
-  public void whileUndoing(Acceptance effects, Runnable action) {
-    Acceptance outer = undone;
-    undone = outer.or(effects);
-    try {
-      action.run();
-    } finally {
-      undone = outer;
-    }
   }
 
   /** Returns an admin client whose changing requests are subject to this admission. */
@@ -171,16 +140,18 @@ public final class WriteAdmission implements KafkaAdmission {
       throw new Refusals(scope).outsideUpdate(outside);
     }
     requireAccepted(
-        KafkaEffects.of(write).stream().filter(effect -> !restoresDefault(effect)).toList());
-    write.deltas().stream()
-        .filter(delta -> delta.before().isPresent() && delta.before().equals(delta.after()))
-        .forEach(
-            delta ->
-                unchanged.add(
-                    Delta.of(delta.subject(), delta.path(), delta.before().orElse(null), null)));
+        Stream.concat(
+                KafkaEffects.of(write).stream()
+                    .filter(
+                        effect ->
+                            !(effect instanceof Effect.Value value
+                                && log.restoresDefault(value.delta()))),
+                write.deltas().stream()
+                    .filter(handChanges()::restores)
+                    .map(acl -> new Effect.Value(acl, Set.of(RiskCode.RESTORED_ACLS))))
+            .toList());
     requireLease();
     log.add(write);
-    write.effective().stream().filter(Retentions::deletesRecords).forEach(handChanges()::noteMade);
   }
 
   /**
@@ -198,12 +169,7 @@ public final class WriteAdmission implements KafkaAdmission {
     }
     return !value.deletesRecords()
         || SettingKey.of(delta).isEmpty()
-        || handChanges.map(decisions -> decisions.permitsLoss(delta)).orElse(true);
-  }
-
-  /** Checks for the deletion of a value that has only protected a topic during this call. */
-  private boolean restoresDefault(Effect effect) {
-    return effect instanceof Effect.Value value && unchanged.contains(value.delta());
+        || request.handChanges().map(decisions -> decisions.permitsLoss(delta)).orElse(true);
   }
 
   void admitChange(HasMetadata object, List<Effect> effects) {
@@ -229,7 +195,7 @@ public final class WriteAdmission implements KafkaAdmission {
   void admitNamespace(HasMetadata namespace) {
     requireInScope(namespace);
     requireInUpdate(namespace);
-    if (lease != null) {
+    if (lease.isPresent()) {
       requireLease();
     }
   }
@@ -270,7 +236,7 @@ public final class WriteAdmission implements KafkaAdmission {
   /** Checks whether the call has accepted an effect. */
   boolean accepts(Effect effect) {
     return undone.covers(effect)
-        || (accepted.covers(effect) && updateScope.permits(effect) && isRequested(effect));
+        || (request.consent().covers(effect) && updateScope.permits(effect) && isRequested(effect));
   }
 
   private void requireAccepted(List<Effect> effects) {
@@ -282,17 +248,11 @@ public final class WriteAdmission implements KafkaAdmission {
     }
   }
 
-  private void requireLease() {
-    HeldLease held = lease;
-    try {
-      if (held == null) {
-        throw new Refusals(scope).withoutLease();
-      }
-      held.requireRecent();
-    } catch (ApplyException refusal) {
-      if (!isLeaseImpossible.getAsBoolean()) {
-        throw refusal;
-      }
-    }
+  /** Throws unless the call holds the Lease, and has renewed it recently. */
+  public void requireLease() {
+    lease
+        .filter(held -> !held.isReleased())
+        .orElseThrow(new Refusals(scope)::withoutLease)
+        .requireRecent();
   }
 }

@@ -4,22 +4,32 @@ import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.write.KafkaWrite;
+import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.plan.ClusterPlan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The names of what the admitted requests of a call change. It has no values, and so no secret. */
+/**
+ * The changes that the admitted requests of a call have made. Its texts have no values, and so no
+ * secret.
+ */
 public final class WriteLog {
 
   private static final int MAX_NAMES = 5;
 
   private final Map<String, Set<String>> names = new LinkedHashMap<>();
+  private final Set<Delta> deletingRecords = new HashSet<>();
+
+  /** The deletions of the settings that the call has written with the value that they had. */
+  private final Set<Delta> unchanged = new HashSet<>();
+
   private Runnable listener = () -> {};
 
   /** Sets an action that runs for each further change. Notes of progress are no changes. */
@@ -31,7 +41,24 @@ public final class WriteLog {
     add(verb + " " + object.getKind(), object.getMetadata().getName());
   }
 
+  /** Returns the effective changes that have deleted records. */
+  synchronized Set<Delta> deletingRecords() {
+    return Set.copyOf(deletingRecords);
+  }
+
+  /** Checks for the deletion of a value that has only protected a topic during the call. */
+  synchronized boolean restoresDefault(Delta change) {
+    return unchanged.contains(change);
+  }
+
   synchronized void add(KafkaWrite write) {
+    write.effective().stream().filter(Retentions::deletesRecords).forEach(deletingRecords::add);
+    write.deltas().stream()
+        .filter(delta -> delta.before().isPresent() && delta.before().equals(delta.after()))
+        .forEach(
+            delta ->
+                unchanged.add(
+                    Delta.of(delta.subject(), delta.path(), delta.before().orElse(null), null)));
     switch (write.kind()) {
       case VALUES -> write.deltas().forEach(this::add);
       case FEATURES -> add("raise", "feature versions");

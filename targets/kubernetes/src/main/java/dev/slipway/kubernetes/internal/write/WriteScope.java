@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * @param own that namespace, and that of ZooKeeper
  * @param ofClients the namespaces in which the cluster has Services that give its brokers names
  */
-record WriteScope(String cluster, String namespace, Set<String> own, Set<String> ofClients) {
+public record WriteScope(String cluster, String namespace, Set<String> own, Set<String> ofClients) {
 
   static WriteScope of(String cluster, String namespace) {
     return new WriteScope(cluster, namespace, Set.of(namespace), Set.of());

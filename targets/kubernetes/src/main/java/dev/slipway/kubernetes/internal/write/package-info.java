@@ -6,8 +6,8 @@
  * to Kafka with the {@code AdmittedAdmin} of {@code KubernetesAccess.admin()}, and to ZooKeeper
  * with {@code ZnodeWriter}. {@code WriteRules} in {@code tests/it} forbids changing requests
  * anywhere else. The admission checks each request against {@code WriteScope}, {@code UpdateScope},
- * {@code Acceptance} and {@code ClusterLease}. {@code update} and {@code deployApproved} accept
- * what their changes list ({@code ApprovedChanges}).
+ * {@code Acceptance} and the Lease. A call states the first three in its {@code Request}. {@code
+ * update} and {@code deployApproved} accept what their changes list ({@code ApprovedChanges}).
  */
 @API(
     status = API.Status.INTERNAL,

@@ -16,7 +16,9 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.StorageSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.difference.Difference;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.TestStates;
+import dev.slipway.kubernetes.internal.state.VolumeGoal;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -111,7 +113,7 @@ class VolumeMovesTest {
   @Test
   void continuesAndTakesBackByRecord() {
     List<HasMetadata> objects =
-        recorded(AnnotationKey.MOVING_VOLUMES, TO_FIXED, deployed("1Gi", "fixed"));
+        recorded(StateField.MOVING_VOLUMES, TO_FIXED, deployed("1Gi", "fixed"));
     claim("orders-broker-2", objects)
         .setSpec(claim("orders-broker-2", deployed("1Gi", "standard")).getSpec());
 
@@ -120,7 +122,7 @@ class VolumeMovesTest {
     assertThat(moves.open())
         .singleElement()
         .matches(VolumeMove::isBegun)
-        .extracting(VolumeMove::word)
+        .extracting(move -> TestStates.text(StateField.MOVING_VOLUMES, Set.of(move.goal())))
         .isEqualTo(TO_FIXED);
     assertThat(moving(persistent("1Gi", "fixed"), objects)).isEqualTo("2");
     assertThat(moving(persistent("1Gi", "fixed"), without("StatefulSet .*", objects)))
@@ -129,7 +131,7 @@ class VolumeMovesTest {
     assertThat(moves(persistent("1Gi"), objects).open())
         .singleElement()
         .matches(move -> !move.isBegun())
-        .extracting(VolumeMove::word)
+        .extracting(move -> TestStates.text(StateField.MOVING_VOLUMES, Set.of(move.goal())))
         .isEqualTo("orders-broker/!fixed/1073741824");
   }
 
@@ -137,7 +139,7 @@ class VolumeMovesTest {
   void continuesMoveToDefaultClass() {
     List<HasMetadata> objects =
         recorded(
-            AnnotationKey.MOVING_VOLUMES,
+            StateField.MOVING_VOLUMES,
             "orders-broker/!fixed/1073741824",
             running(spec(persistent("1Gi"))));
     claim("orders-broker-1", objects)
@@ -153,8 +155,8 @@ class VolumeMovesTest {
   @Test
   void beginsWithClaimThatItHasDeleted() {
     List<HasMetadata> objects =
-        recorded(AnnotationKey.MOVING_VOLUMES, TO_FIXED, deployed("1Gi", "standard"));
-    recorded(AnnotationKey.GIVEN_UP_CLAIM, "data-orders-broker-2", objects);
+        recorded(StateField.MOVING_VOLUMES, TO_FIXED, deployed("1Gi", "standard"));
+    recorded(StateField.GIVEN_UP_CLAIM, "data-orders-broker-2", objects);
     assertThat(moving(persistent("1Gi", "standard"), objects)).isEmpty();
 
     deleted("PersistentVolumeClaim data-orders-broker-2", objects);
@@ -183,15 +185,19 @@ class VolumeMovesTest {
   @Test
   void readsOnlyWellFormedGoalOfItsStatefulSet() {
     assertThat(
-            VolumeGoal.in(Set.of("other/fixed/1", "set/fixed/many", "set/fixed/1/2", "set"), "set"))
+            VolumeGoal.in(
+                TestStates.withText(
+                        StateField.MOVING_VOLUMES, "other/fixed/1 set/fixed/many set/fixed/1/2 set")
+                    .read(StateField.MOVING_VOLUMES),
+                "set"))
         .isEmpty();
   }
 
   @Test
   void knowsRecordedMoveWithoutClaimsLeft() {
     List<HasMetadata> objects =
-        recorded(AnnotationKey.MOVING_VOLUMES, TO_FIXED, deployed("1Gi", "fixed"));
-    recorded(AnnotationKey.GIVEN_UP_CLAIM, "data-orders-broker-2", objects);
+        recorded(StateField.MOVING_VOLUMES, TO_FIXED, deployed("1Gi", "fixed"));
+    recorded(StateField.GIVEN_UP_CLAIM, "data-orders-broker-2", objects);
     Difference difference = difference(spec(persistent("1Gi", "fixed")), objects, classes());
     VolumeMoves moves = difference.volumeMoves();
     StatefulSet brokers = difference.rendered().set(NodeRole.BROKER).orElseThrow();
@@ -235,7 +241,7 @@ class VolumeMovesTest {
   void takesBackSmallerSizeByMoveOnceTemplateHasChanged() {
     List<HasMetadata> objects =
         recorded(
-            AnnotationKey.MOVING_VOLUMES,
+            StateField.MOVING_VOLUMES,
             "orders-broker/standard/2147483648",
             deployed("2Gi", "standard"));
     claim("orders-broker-1", objects)

@@ -20,7 +20,9 @@ import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
 import dev.slipway.kubernetes.internal.observe.StorageClasses;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateCodec;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.TestStates;
 import dev.slipway.kubernetes.manifest.Patches;
 import dev.slipway.kubernetes.manifest.ServerVersion;
 import dev.slipway.kubernetes.spi.ProviderSource;
@@ -251,10 +253,13 @@ public final class TestClusters {
         .withProvisioner("example.com/disks");
   }
 
-  /** Records words in the state among the objects, and returns these. */
-  public static List<HasMetadata> recorded(
-      AnnotationKey key, String word, List<HasMetadata> objects) {
-    key.set(find(ConfigMap.class, "orders-slipway", objects), Set.of(word));
+  /** Records the text of a field in the state among the objects, and returns these. */
+  public static <T> List<HasMetadata> recorded(
+      StateField<T> field, String text, List<HasMetadata> objects) {
+    StateCodec.set(
+        find(ConfigMap.class, "orders-slipway", objects),
+        field,
+        TestStates.withText(field, text).read(field));
     return objects;
   }
 }

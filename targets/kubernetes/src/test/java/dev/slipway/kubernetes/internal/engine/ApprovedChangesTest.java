@@ -19,10 +19,12 @@ import dev.slipway.kubernetes.internal.change.NotCompared.Obstacle;
 import dev.slipway.kubernetes.internal.change.OptionChanges;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
+import dev.slipway.kubernetes.internal.state.StoredApproval;
 import dev.slipway.kubernetes.internal.write.Effect;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +40,10 @@ class ApprovedChangesTest {
   private final List<ChangeRisk> risks = new ArrayList<>();
   private final List<NotCompared> notCompared = new ArrayList<>();
   private final Set<Risk.Kind> accepted = new HashSet<>();
+  private final Set<Delta> byHand = new HashSet<>();
   private ApprovedChanges.Context context = ApprovedChanges.Context.of(plan(SPEC));
+
+  private Optional<StoredApproval> begun = Optional.empty();
 
   private boolean covers(Effect effect) {
     return new ApprovedChanges(
@@ -50,8 +55,10 @@ class ApprovedChangesTest {
                 risks,
                 notCompared,
                 "",
-                List.of()),
+                List.of(),
+                new ChangeSet.Consent(List.of(), List.of(), begun)),
             accepted,
+            delta -> !byHand.contains(delta),
             context)
         .covers(effect);
   }
@@ -75,6 +82,29 @@ class ApprovedChangesTest {
         .containsExactly(true, false, false);
     list(RiskCode.DELETED_RECORDS, SHORTER);
     assertThat(covers(longer)).isTrue();
+  }
+
+  @Test
+  void acceptsRiskOfUncomparedTopicOnlyIfItIsRequested() {
+    Delta fewer = Delta.of(AUDIT, Subject.Topic.REPLICAS, 3, 2);
+    notCompared.add(NotCompared.of(Kind.TOPICS, Obstacle.NO_RESPONSE));
+    accepted.add(Risk.Kind.DELETES_DATA);
+    assertThat(covers(fewer)).isTrue();
+
+    byHand.add(fewer);
+    assertThat(covers(fewer)).isFalse();
+  }
+
+  @Test
+  void revokesUncomparedAccessOnlyAsRequestedPartOfBegunApproval() {
+    notCompared.add(NotCompared.of(Kind.USERS, Obstacle.NO_RESPONSE));
+    assertThat(covers(REVOKED)).isFalse();
+
+    begun = Optional.of(new StoredApproval(Set.of("first"), "goal", Set.of(), Set.of()));
+    assertThat(covers(REVOKED)).isTrue();
+
+    byHand.add(REVOKED);
+    assertThat(covers(REVOKED)).isFalse();
   }
 
   @Test

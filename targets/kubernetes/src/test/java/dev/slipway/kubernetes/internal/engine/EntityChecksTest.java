@@ -19,13 +19,15 @@ import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.kubernetes.change.Risk;
-import dev.slipway.kubernetes.internal.change.ChangeSet;
-import dev.slipway.kubernetes.internal.change.OptionChanges;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
+import dev.slipway.kubernetes.internal.state.StateValues;
+import dev.slipway.kubernetes.internal.write.HandChanges;
+import dev.slipway.kubernetes.internal.write.Request;
+import dev.slipway.kubernetes.internal.write.TestWriters;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,9 +74,8 @@ class EntityChecksTest {
   @Test
   void admitsNothingButDeletionOfItsTopics() {
     TopicDeletion deletion = new TopicDeletion(Set.of("audit"));
-    WriteAdmission admission = new WriteAdmission("orders", "orders");
-    admission.hold(() -> {});
-    deletion.limit(admission);
+    WriteAdmission admission =
+        TestWriters.holding(deletion.limit(Request.of("orders", "orders", "test")));
     Subject audit = new Subject.Topic("audit");
 
     assertThat(deletion.of(SPEC).next().kafka().topics())
@@ -104,10 +105,11 @@ class EntityChecksTest {
     "ann, audit, true, true, false",
     "ann, secret, true, false, false",
     "ann, audit, false, false, false",
-    "bob, audit, true, false, false"
+    "bob, audit, true, false, true",
+    "bob, audit, true, true, true"
   })
   void keepsLockOutOfChangedUser(
-      String user, String topic, boolean isDenied, boolean isAccepted, boolean isRefused) {
+      String user, String topic, boolean isDenied, boolean isAccepted, boolean isKept) {
     UpdateRequest request =
         UpdateRequest.of(
             SECURED,
@@ -123,30 +125,16 @@ class EntityChecksTest {
             .findFirst()
             .orElseThrow()
             .principal();
-    Set<AclPlan> acl = Set.of(new AclPlan(principal, "TOPIC", topic, false, "READ", isDenied, "*"));
-    Function<List<Delta>, String> check =
-        deltas ->
-            refusal(
-                () ->
-                    LockOuts.requireKept(
-                        request,
-                        deployed,
-                        plan(request.next()),
-                        new ChangeSet(
-                            List.of(),
-                            OptionChanges.NONE,
-                            deltas,
-                            Set.of(),
-                            List.of(),
-                            List.of(),
-                            "",
-                            List.of())));
+    List<HandChanges.Kept> kept = new ArrayList<>();
+    HandChanges changes =
+        ManualChanges.ofEntities(
+            deployed, plan(request.next()), StateValues.NONE, request.undone(), kept::add);
 
-    assertThat(check.apply(Delta.ofAcls(acl, Set.of())))
-        .matches(isRefused ? "(?s)NOT_APPROVED.*deny READ on TOPIC audit.*" : "");
-    assertThat(check.apply(Delta.ofAcls(Set.of(), acl))).isEmpty();
-    assertThat(check.apply(List.of(Delta.of(new Subject.Topic(topic), "segment.ms", "1", null))))
-        .isEmpty();
+    assertThat(changes.keeps(new AclPlan(principal, "TOPIC", topic, false, "READ", isDenied, "*")))
+        .isEqualTo(isKept);
+    assertThat(kept)
+        .hasSize(isKept ? 1 : 0)
+        .allMatch(one -> one.change().before().orElseThrow().equals("deny READ on TOPIC audit"));
   }
 
   private static String planEmbedded(ClusterSpec deployed, ClusterSpec next) {

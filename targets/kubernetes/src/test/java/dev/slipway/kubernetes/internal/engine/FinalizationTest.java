@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.KraftSpec;
 import dev.slipway.core.model.MigrationSpec;
+import dev.slipway.kubernetes.internal.state.Unfinished;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,13 +20,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FinalizationTest {
 
-  private static final Set<String> ASKED = Set.of("update-1", Finalization.REQUESTED);
+  private static final Optional<Unfinished> ASKED = update(true);
+
+  private static Optional<Unfinished> update(boolean finalizes) {
+    return Optional.of(Unfinished.ofUpdate("1", finalizes, Optional.empty(), Set.of()));
+  }
 
   private static ClusterSpec version(String version) {
     return with(combined(1), kafka -> kafka.version(version));
   }
 
-  private static boolean isRequested(ClusterSpec current, ClusterSpec next, Set<String> marker) {
+  private static boolean isRequested(
+      ClusterSpec current, ClusterSpec next, Optional<Unfinished> marker) {
     return Finalization.isRequested(current, current, next, marker);
   }
 
@@ -39,7 +46,7 @@ class FinalizationTest {
     assertThat(List.of(combined(1), kraft(1, 1), zookeeper(1, 1)))
         .map(
             spec ->
-                Stream.of(ASKED, Set.of("update-1"), Set.<String>of())
+                Stream.of(ASKED, update(false), Optional.<Unfinished>empty())
                     .map(marker -> isRequested(spec, spec, marker))
                     .toList())
         .containsExactly(
@@ -54,8 +61,8 @@ class FinalizationTest {
             KraftSpec.builder().controllers(1).build(), MigrationSpec.Phase.FINALIZATION);
 
     assertThat(List.of(kraft(1, 1), before.toBuilder().migration(last).build(), zookeeper(1, 2)))
-        .map(next -> isRequested(before, next, Set.of()))
+        .map(next -> isRequested(before, next, Optional.empty()))
         .containsExactly(true, true, false);
-    assertThat(isRequested(kraft(1, 1), kraft(1, 2), Set.of())).isFalse();
+    assertThat(isRequested(kraft(1, 1), kraft(1, 2), Optional.empty())).isFalse();
   }
 }

@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
+import dev.slipway.kubernetes.internal.state.PendingUpdate;
+import dev.slipway.kubernetes.internal.state.RolloutScope;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.TestStates;
+import dev.slipway.kubernetes.internal.state.Unfinished;
+import dev.slipway.kubernetes.internal.write.UndoneChanges;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("UnnecessaryLambda") // Requests compare the classes of their functions.
+@SuppressWarnings("UnnecessaryLambda") // Requests compare their functions.
 class UpdateRequestTest {
   private static final UnaryOperator<ClusterSpec> BOTH =
       spec -> spec.editTopic("a", topic -> {}).editTopic("b", topic -> {});
@@ -29,6 +35,26 @@ class UpdateRequestTest {
               .kafka(kafka -> kafka.brokers(3))
               .build());
   private static final ClusterSpec STORED = NODES.apply(FORMER);
+
+  @Test
+  void changesUserThatIsNamedByItsPrincipal() {
+    ClusterSpec secured =
+        FORMER.toBuilder()
+            .security(
+                all ->
+                    all.user("ann", ann -> ann.subject("CN=Ann"))
+                        .user("bob", bob -> bob.consume("a")))
+            .build();
+
+    UpdateRequest request =
+        UpdateRequest.of(
+            secured,
+            new UpdateRequest.Origin(Optional.empty(), spec -> spec),
+            Set.of(),
+            UndoneChanges.NONE.with(List.of("user/User:CN=Ann", "user/unknown")));
+
+    assertThat(request.changed().users()).containsExactly("ann");
+  }
 
   @Test
   void continuesRolloutUnlessItEditsOnlyOtherTopics() {
@@ -68,18 +94,20 @@ class UpdateRequestTest {
         pending(request(FORMER.withoutTopic("a"), "one", BOTH))
             .with(pending(request(FORMER, "", spec -> spec.editTopic("a", a -> a.partitions(7)))));
 
-    assertThat(both.continuedBy(request(STORED, "one", spec -> spec)).topics())
-        .containsExactly("a");
-    assertThat(both.continuedBy(request(STORED, "two", spec -> spec)).topics()).isEmpty();
+    assertThat(request(STORED, "one", spec -> spec).continues(both).topics()).containsExactly("a");
+    assertThat(request(STORED, "two", spec -> spec).continues(both).topics()).isEmpty();
   }
 
   @Test
   void storesKeyInWordsThatEarlierVersionsKeep() {
     assertThat(
-            pending(request(FORMER.withoutTopic("a"), "one", spec -> spec.editTopic("a", a -> {})))
-                .words())
-        .containsExactly(
-            "call:topic:#7692c3ad3540bb803c020b3aee66cd88,topic:a", "listed:a", "topic:a");
+            TestStates.text(
+                StateField.PENDING,
+                pending(
+                    request(
+                        FORMER.withoutTopic("a"), "one", spec -> spec.editTopic("a", a -> {})))))
+        .isEqualTo(
+            "call:topic:#7692c3ad3540bb803c020b3aee66cd88,topic:a listed:a topic:a values:topic:a/");
     assertThatThrownBy(() -> UpdateKey.of(" ")).hasMessageContaining("blank");
   }
 
@@ -101,17 +129,23 @@ class UpdateRequestTest {
         current,
         new UpdateRequest.Origin(
             key.isEmpty() ? Optional.empty() : Optional.of(UpdateKey.of(key)), function),
-        Set.of());
+        Set.of(),
+        UndoneChanges.NONE);
   }
 
   private static RolloutScope rollout(UpdateRequest request) {
-    return RolloutScope.of(
-            new RolloutScope(request.changed(), request.identifiers(), false, Set.of(), false)
-                .words())
+    RolloutScope scope =
+        new RolloutScope(request.changed(), request.identifiers(), false, Set.of(), false);
+    return TestStates.with(
+            StateField.UNFINISHED,
+            Optional.of(Unfinished.ofUpdate("1", false, Optional.of(scope), Set.of())))
+        .read(StateField.UNFINISHED)
+        .flatMap(Unfinished::scope)
         .orElseThrow();
   }
 
   private static PendingUpdate pending(UpdateRequest request) {
-    return PendingUpdate.of(request.changed(), request.identifiers(), ChangeSet.NONE);
+    return PendingUpdate.of(
+        request.changed(), request.identifiers(), List.of(), Set.of(), one -> Set.of());
   }
 }

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Function;
@@ -55,7 +55,7 @@ class SuspendedStatefulSetsTest {
   void takesBackMoveThatHasDeletedStatefulSet() {
     List<HasMetadata> objects =
         TestClusters.recorded(
-            AnnotationKey.MOVING_VOLUMES,
+            StateField.MOVING_VOLUMES,
             "orders-broker/*/1073741824",
             without("StatefulSet .*", running(combined(3))));
     Function<ClusterSpec, String> check =

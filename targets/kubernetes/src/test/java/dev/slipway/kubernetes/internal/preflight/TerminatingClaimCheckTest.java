@@ -17,7 +17,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.TestClusters;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.Stage;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -108,7 +108,7 @@ class TerminatingClaimCheckTest {
   @Test
   void acceptsClaimThatMoveHasGivenUpWithoutPlanningStages() {
     Difference difference =
-        difference(SPEC, TestClusters.recorded(AnnotationKey.GIVEN_UP_CLAIM, "1234", objects));
+        difference(SPEC, TestClusters.recorded(StateField.GIVEN_UP_CLAIM, "1234", objects));
 
     assertThat(
             refusal(

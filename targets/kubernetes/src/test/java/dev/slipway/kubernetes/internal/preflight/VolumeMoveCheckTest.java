@@ -23,7 +23,7 @@ import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
@@ -55,8 +55,7 @@ class VolumeMoveCheckTest {
   void needsConsentUntilMoveHasBegun() {
     ClusterSpec next = with(combined(3), kafka -> kafka.storage(FIXED));
     List<HasMetadata> begun =
-        recorded(
-            AnnotationKey.MOVING_VOLUMES, "orders-broker/fixed/1073741824", running(combined(3)));
+        recorded(StateField.MOVING_VOLUMES, "orders-broker/fixed/1073741824", running(combined(3)));
 
     assertThat(refusal(() -> VolumeMoveCheck.requireBegun("orders", moves(combined(3), next))))
         .startsWith("UNSUPPORTED_CHANGE")

@@ -11,7 +11,6 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
 import dev.slipway.core.replica.ReplicaAdmin;
 import dev.slipway.kubernetes.internal.session.ClusterRef;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.session.TargetOptions;
 import dev.slipway.kubernetes.render.OwnerObject;
@@ -76,8 +75,7 @@ class ReplicationThrottleTest {
         TargetContext.of(
             TargetOptions.of(API.client(), Timeout.adaptive(Duration.ofMinutes(1))),
             ClusterRef.of(PLAN.spec()));
-    call.admission().hold(() -> {});
-    return new ReplicationThrottle(perSecond, new DeploymentAnnotations(call, PLAN));
+    return new ReplicationThrottle(perSecond, call.under(() -> {}, call.request("test")).state());
   }
 
   @Test
@@ -101,8 +99,9 @@ class ReplicationThrottleTest {
         .containsExactly("throttle[[orders], 7]", "unthrottle[[orders]]", "sent", "sent");
 
     calls.clear();
-    slow.keep(replicaAdmin, List.of(), () -> calls.add("nothing to send"));
-    slow.keep(replicaAdmin, List.of("orders"), () -> calls.add("sent"));
+    ReplicationThrottle next = throttle(Optional.of(new DataSize(7)));
+    next.keep(replicaAdmin, List.of(), () -> calls.add("nothing to send"));
+    next.keep(replicaAdmin, List.of("orders"), () -> calls.add("sent"));
 
     assertThat(calls)
         .containsExactly(

@@ -10,6 +10,7 @@ import dev.slipway.core.internal.change.TopicState;
 import dev.slipway.core.internal.text.CompressedText;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.kubernetes.internal.observe.ExistingObjects;
+import dev.slipway.kubernetes.internal.state.TopicSetting;
 import dev.slipway.kubernetes.internal.write.SpecifiedValues;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -83,7 +84,8 @@ class TopicProtectionTest {
             refusal(
                 () ->
                     protection.requireSafeStart(
-                        spec(before, null), Set.of("audit/" + ofTopic.split("=", 2)[0]))))
+                        spec(before, null),
+                        Set.of(new TopicSetting("audit", ofTopic.split("=", 2)[0])))))
         .isEmpty();
   }
 
@@ -126,13 +128,16 @@ class TopicProtectionTest {
   void readsAndRecordsSettingsThatItMayChange() {
     assertThat(
             protection(null, null, "cleanup.policy=compact")
-                .toRead(Set.of("audit/segment.ms", "other/flush.ms")))
+                .toRead(
+                    Set.of(
+                        new TopicSetting("audit", "segment.ms"),
+                        new TopicSetting("other", "flush.ms"))))
         .isEqualTo(
             Map.of(
                 "audit",
                 Set.of("cleanup.policy", "retention.ms", "retention.bytes", "segment.ms")));
     assertThat(TopicProtection.keys(Map.of("audit", Map.of("segment.ms", Optional.of("1")))))
-        .containsExactly("audit/segment.ms");
+        .containsExactly(new TopicSetting("audit", "segment.ms"));
   }
 
   @Test
@@ -143,8 +148,7 @@ class TopicProtectionTest {
             .withNewMetadata()
             .withName("data-orders-broker-0")
             .addToAnnotations(
-                "slipway.dev/specified-values",
-                CompressedText.encode(String.join(" ", deleted.words())))
+                "slipway.dev/specified-values", CompressedText.encode("/retention.ms=9"))
             .endMetadata()
             .build();
     Function<String, String> start =

@@ -23,7 +23,9 @@ import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
-import dev.slipway.kubernetes.internal.session.DeploymentAnnotations.AnnotationKey;
+import dev.slipway.kubernetes.internal.state.StateField;
+import dev.slipway.kubernetes.internal.state.StateValues;
+import dev.slipway.kubernetes.internal.state.TestStates;
 import dev.slipway.kubernetes.internal.write.Acceptance;
 import dev.slipway.kubernetes.internal.write.Effect;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -31,9 +33,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,12 +48,11 @@ class StepAdmissionTest {
 
   private final List<ChangeStep> steps = new ArrayList<>();
   private final List<ChangeRisk> risks = new ArrayList<>();
-  private final Map<AnnotationKey, Set<String>> notes = new EnumMap<>(AnnotationKey.class);
+  private StateValues state = StateValues.NONE;
   private Difference difference = difference(SPEC, running(SPEC));
 
   private Acceptance acceptance(Optional<ChangeSet> approved, boolean finalizes) {
-    return DeploymentSteps.acceptance(
-        new Consent(difference, approved, finalizes, key -> notes.getOrDefault(key, Set.of())));
+    return DeploymentSteps.acceptance(new Consent(difference, approved, finalizes, state));
   }
 
   private boolean covers(Effect effect) {
@@ -142,7 +141,7 @@ class StepAdmissionTest {
 
   @Test
   void coversOnlyRemovalOfRecordedSecondReplicas() {
-    notes.put(AnnotationKey.SECOND_COPIES, Set.of("audit/0/1"));
+    state = TestStates.withText(StateField.SECOND_COPIES, "audit/0/1");
 
     assertThat(
             List.of(

@@ -9,9 +9,13 @@ public final class TestWriters {
 
   /** Returns the writer of a call that holds its Lease, and has accepted everything. */
   public static KubernetesWriter in(KubernetesClient client, String namespace) {
-    WriteAdmission admission = new WriteAdmission(namespace, namespace);
-    admission.hold(() -> {});
-    admission.accept(effect -> true);
-    return new KubernetesWriter(client, admission);
+    return new KubernetesWriter(
+        client, holding(Request.of(namespace, namespace, "test").accepting(effect -> true)));
+  }
+
+  /** Returns the admission of a new call that holds its Lease. */
+  public static WriteAdmission holding(Request request) {
+    return WriteAdmission.withoutLease(request.cluster(), request.namespace())
+        .under(() -> {}, request);
   }
 }

@@ -15,6 +15,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.detail.ResourceRef;
+import dev.slipway.kubernetes.internal.difference.TestClusters;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.risk.RiskRules;
 import dev.slipway.kubernetes.manifest.Labels;
@@ -39,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class WriteAdmissionTest {
@@ -52,7 +52,8 @@ class WriteAdmissionTest {
   private static final Optional<FailureCode> OUTSIDE = Optional.of(FailureCode.NOT_OWNED);
   private static final Optional<FailureCode> NOT_LISTED = Optional.of(FailureCode.NOT_APPROVED);
 
-  private final WriteAdmission admission = new WriteAdmission("shop", "prod");
+  private Request request = Request.of("shop", "prod", "test");
+  private WriteAdmission admission = WriteAdmission.withoutLease("shop", "prod");
   private boolean isLost;
   private final WriteAdmission.HeldLease lease =
       () -> {
@@ -63,12 +64,18 @@ class WriteAdmissionTest {
 
   @BeforeEach
   void takeLease() {
-    admission.hold(lease);
+    use(request);
   }
 
-  private static Optional<FailureCode> refusal(Runnable request) {
+  /** Continues the call with another request. */
+  private void use(Request other) {
+    request = other;
+    admission = admission.under(lease, other);
+  }
+
+  private static Optional<FailureCode> refusal(Runnable write) {
     try {
-      request.run();
+      write.run();
       return ADMITTED;
     } catch (ApplyException e) {
       return Optional.of(e.code());
@@ -93,7 +100,7 @@ class WriteAdmissionTest {
 
   @Test
   void refusesAcceptedWritesOutsideScopeOfUpdate() {
-    admission.accept(effect -> true);
+    use(request.accepting(effect -> true));
     Secret own =
         new SecretBuilder()
             .withNewMetadata()
@@ -115,9 +122,10 @@ class WriteAdmissionTest {
             Delta.of(new Subject.Quotas("User:bob"), "request_percentage", null, 1),
             Delta.of(new Subject.Quotas("{client-id=ann}"), "request_percentage", null, 1));
 
-    admission.limitTo(
-        new UpdateScope(
-            Optional.of(Set.of("orders")), ann, Optional.of(Set.of(ResourceRef.of(own)))));
+    use(
+        request.limitedTo(
+            new UpdateScope(
+                Optional.of(Set.of("orders")), ann, Optional.of(Set.of(ResourceRef.of(own))))));
     assertThat(
             write(
                 Delta.of(ORDERS, "retention.ms", -1, 1),
@@ -131,13 +139,13 @@ class WriteAdmissionTest {
     assertThat(ofOthers).extracting(delta -> write(delta)).containsOnly(NOT_LISTED);
 
     // An update of nodes takes no risk for other topics, and changes no other user.
-    admission.limitTo(new UpdateScope(Optional.of(Set.of("orders")), ann, Optional.empty()));
+    use(request.limitedTo(new UpdateScope(Optional.of(Set.of("orders")), ann, Optional.empty())));
     assertThat(List.of(change(other), write(replicas), write(ofBrokers))).containsOnly(ADMITTED);
     assertThat(ofOthers).extracting(delta -> write(delta)).containsOnly(NOT_LISTED);
   }
 
   private void list(Delta... deltas) {
-    admission.accept(new ListedValues(List.of(deltas), RiskRules.of(List.of(deltas))));
+    use(request.accepting(new ListedValues(List.of(deltas), RiskRules.of(List.of(deltas)))));
   }
 
   private static Delta retention(@Nullable Object before, @Nullable Object after) {
@@ -188,7 +196,7 @@ class WriteAdmissionTest {
 
   @Test
   void refusesEachWriteAfterLossOfLease() {
-    admission.accept(effect -> true);
+    use(request.accepting(effect -> true));
     assertThat(change(configMap("prod"))).isEqualTo(ADMITTED);
 
     isLost = true;
@@ -206,7 +214,7 @@ class WriteAdmissionTest {
 
   @Test
   void admitsOnlyNamespaceWithoutLease() {
-    admission.release(lease);
+    admission = admission.comparing(request);
 
     assertThat(refusal(() -> admission.admitNamespace(namespace("prod")))).isEqualTo(ADMITTED);
     assertThat(refusal(() -> admission.admitNamespace(namespace("other")))).isEqualTo(OUTSIDE);
@@ -214,26 +222,29 @@ class WriteAdmissionTest {
     assertThat(write(retention(1, 2))).isEqualTo(NO_LEASE);
   }
 
-  @ParameterizedTest
-  @CsvSource({"true", "false"})
-  void waivesLeaseOnlyWhileNamespaceIsDeleted(boolean isDeleted) {
-    isLost = true;
-
-    admission.waiveLeaseIf(() -> isDeleted);
-
-    assertThat(change(configMap("prod"))).isEqualTo(isDeleted ? ADMITTED : NO_LEASE);
-  }
-
   @Test
-  void refusesSecondLeaseOfOneCall() {
-    assertThatThrownBy(() -> admission.hold(() -> {})).isInstanceOf(IllegalStateException.class);
+  void refusesWritesAfterReleaseOfLease() {
+    admission =
+        admission.under(
+            new WriteAdmission.HeldLease() {
+              @Override
+              public void requireRecent() {}
+
+              @Override
+              public boolean isReleased() {
+                return true;
+              }
+            },
+            request);
+
+    assertThat(List.of(change(configMap("prod")), write(retention(1, 2)))).containsOnly(NO_LEASE);
   }
 
   @Test
   void takesNoNamespaceFromSpecificationOfAnotherPlace() {
-    admission.accept(effect -> true);
+    use(request.accepting(effect -> true));
 
-    admission.include(spec("original-zookeeper", "original"));
+    use(request.including(TestClusters.plan(spec("original-zookeeper", "original"))));
 
     assertThat(
             Stream.of("original", "original-zookeeper")
@@ -246,7 +257,7 @@ class WriteAdmissionTest {
   void admitsNamespaceOfOwnZooKeeper() {
     assertThat(change(configMap("zookeeper"))).isEqualTo(OUTSIDE);
 
-    admission.include(spec("zookeeper", "prod"));
+    use(request.including(TestClusters.plan(spec("zookeeper", "prod"))));
 
     assertThat(change(configMap("zookeeper"))).isEqualTo(ADMITTED);
   }
@@ -343,13 +354,13 @@ class WriteAdmissionTest {
   }
 
   @Test
-  void acceptsUndoingOnlyDuringItsAction() {
+  void acceptsUndoingOnlyInItsCopy() {
     Delta fewer = Delta.of(ORDERS, Subject.Topic.REPLICAS, 2, 1);
 
-    List<Optional<FailureCode>> results = new ArrayList<>();
-    admission.whileUndoing(Acceptance.changing(fewer::equals), () -> results.add(write(fewer)));
-    assertThat(results).containsExactly(ADMITTED);
+    WriteAdmission undoing = admission.undoing(Acceptance.changing(fewer::equals));
 
+    assertThat(refusal(() -> undoing.admit(new KafkaWrite(KafkaWrite.Kind.VALUES, List.of(fewer)))))
+        .isEqualTo(ADMITTED);
     assertThat(write(fewer)).isEqualTo(NOT_LISTED);
   }
 
@@ -383,11 +394,12 @@ class WriteAdmissionTest {
     String word = new QuotaEntity(Map.of(QuotaEntity.CLIENT_ID, "batch")).word();
     assertThat(write(quota)).isEqualTo(ADMITTED);
 
-    admission.limitTo(
-        new UpdateScope(
-            Optional.empty(),
-            Optional.of(new UpdateScope.Users(Set.of(), Set.of(word))),
-            Optional.empty()));
+    use(
+        request.limitedTo(
+            new UpdateScope(
+                Optional.empty(),
+                Optional.of(new UpdateScope.Users(Set.of(), Set.of(word))),
+                Optional.empty())));
 
     assertThat(write(quota)).isEqualTo(ADMITTED);
     assertThat(write(Delta.of(new Subject.Quotas("User:ann"), "request_percentage", null, 1)))
@@ -404,8 +416,8 @@ class WriteAdmissionTest {
             "\n  - change retention.ms of topic orders from -1 to 1000; Kafka may delete records");
   }
 
-  private static String message(Runnable request) {
-    return String.valueOf(catchThrowable(request::run).getMessage());
+  private static String message(Runnable write) {
+    return String.valueOf(catchThrowable(write::run).getMessage());
   }
 
   @Test
@@ -453,8 +465,7 @@ class WriteAdmissionTest {
 
   @Test
   void recordsOnlyAdmittedChanges() {
-    admission.accept(Acceptance.deleting(object -> !Acceptance.holdsData(object)));
-    admission.release(() -> {});
+    use(request.accepting(Acceptance.deleting(object -> !Acceptance.holdsData(object))));
     List<String> calls = new ArrayList<>();
     admission.runPlugIn(() -> calls.add("plug-in"));
 
@@ -477,7 +488,7 @@ class WriteAdmissionTest {
             Optional.of(Set.of()),
             Optional.of(new UpdateScope.Users(Set.of("ann"), Set.of("CN=ann"))),
             Optional.of(Set.of()));
-    admission.limitTo(scope);
+    use(request.limitedTo(scope));
 
     assertThat(admission.updateScope()).isEqualTo(scope);
     assertThat(List.of("ann", "CN=ann")).map(scope::hasUser).containsExactly(true, false);
@@ -492,7 +503,7 @@ class WriteAdmissionTest {
     list(retention(null, 1000), Delta.of(ORDERS, "max.message.bytes", null, 5));
     assertThat(write(Delta.of(ORDERS, "max.message.bytes", 9, 5))).isEqualTo(ADMITTED);
 
-    admission.accept(new ListedValues(List.of(retention(null, 1000)), Map.of()));
+    use(request.accepting(new ListedValues(List.of(retention(null, 1000)), Map.of())));
     assertThat(write(retention(2000, 1000))).isEqualTo(NOT_LISTED);
   }
 

@@ -28,7 +28,12 @@ record AclChange(Resource present, Resource desired) {
     if (!hasDenials(present)) {
       return new AclChange(present, wanted);
     }
-    Resource desired = withRules(wanted, keptRules(present, acls(wanted), request));
+    // An apply without the list would leave that of another field manager.
+    Resource desired =
+        withRules(
+            wanted,
+            keptRules(present, acls(wanted), request),
+            present.foreignFields().contains(Resource.ACLS));
     return new AclChange(
         present, acls(desired).equals(acls(present)) ? withAclsOf(present, desired) : desired);
   }
@@ -48,7 +53,7 @@ record AclChange(Resource present, Resource desired) {
       // The principal stays CN=<name>, but the operator issues no certificate.
       json.withObject("/spec/authentication").put("type", "tls-external");
     }
-    Resource remains = withRules(new Resource(Kind.USER, json), kept);
+    Resource remains = withRules(new Resource(Kind.USER, json), kept, true);
     return Optional.of(new AclChange(present, ResourceDifference.withDigest(remains)));
   }
 
@@ -62,6 +67,12 @@ record AclChange(Resource present, Resource desired) {
   /** Checks whether the list is replaced although others have changed it. */
   boolean takesOver() {
     return present.foreignFields().contains(Resource.ACLS) && hasDenials(present);
+  }
+
+  /** Checks whether a deny rule is removed, which may be the only change of the resource. */
+  boolean removesDenials() {
+    Set<AclPlan> remaining = acls(desired);
+    return acls(present).stream().anyMatch(acl -> acl.isDenied() && !remaining.contains(acl));
   }
 
   /** Returns a copy of the resource that leaves the ACLs as they are. */
@@ -96,8 +107,8 @@ record AclChange(Resource present, Resource desired) {
     return kept;
   }
 
-  private static Resource withRules(Resource user, List<JsonNode> added) {
-    if (added.isEmpty()) {
+  private static Resource withRules(Resource user, List<JsonNode> added, boolean hasList) {
+    if (added.isEmpty() && !hasList) {
       return user;
     }
     ObjectNode json = user.json().deepCopy();

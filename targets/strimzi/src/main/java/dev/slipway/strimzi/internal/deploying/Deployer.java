@@ -10,18 +10,20 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.ProvisioningException;
 import dev.slipway.core.target.ClusterId;
 import dev.slipway.kubernetes.change.Step;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.Locked;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.change.OptionChanges;
 import dev.slipway.kubernetes.internal.preflight.UpgradePreflight;
 import dev.slipway.kubernetes.internal.review.SpecChanges;
 import dev.slipway.kubernetes.internal.review.SpecOutline;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
-import dev.slipway.kubernetes.internal.state.StateVersion;
+import dev.slipway.kubernetes.internal.state.origin.StateVersion;
 import dev.slipway.kubernetes.internal.write.Acceptance;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.strimzi.internal.rendering.ResourceRenderer;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import dev.slipway.strimzi.internal.resource.Kind;
@@ -62,7 +64,7 @@ public final class Deployer implements AutoCloseable {
    */
   private final ClusterPlan offline;
 
-  private final RequestExecutor requests = new RequestExecutor();
+  private final RequestExecutor requests;
 
   /** The requested changes that this deployment has stored last. */
   private Optional<Set<String>> storedWords = Optional.empty();
@@ -76,6 +78,19 @@ public final class Deployer implements AutoCloseable {
     this.namespaces = new Namespaces(target.writer(), spec);
     this.offline = StrimziPlanner.plan(spec, client.api(), Optional.empty(), Optional.empty());
     StoredSpec.requireNoCopy(client, target.providers().json());
+    this.requests = new RequestExecutor();
+  }
+
+  /** Creates the same deployment with a context that may write. */
+  private Deployer(Deployer reading, TargetContext writing) {
+    this.target = writing;
+    this.spec = reading.spec;
+    this.names = reading.names;
+    this.tracker = reading.tracker;
+    this.client = new ResourceClient(writing.writer(), reading.client.api(), names);
+    this.namespaces = new Namespaces(writing.writer(), spec);
+    this.offline = reading.offline;
+    this.requests = reading.requests;
   }
 
   /** Plans the cluster, compares it with the existing resources, and refuses what can't work. */
@@ -130,20 +145,21 @@ public final class Deployer implements AutoCloseable {
                         difference.plan().clusterId())));
     boolean isNew = deployed.isEmpty() && difference.observed().kafka().isEmpty();
     return new ChangeSet(
-        new RetentionOrder(changes).addTo(difference.steps(namespaces.isMissing())),
-        deployed
-            .map(former -> new SpecChanges(former, spec, target.providers().json()).changes())
-            .orElseGet(
-                () ->
-                    isNew
-                        ? SpecOutline.ofNewCluster(difference.plan().spec())
-                        : OptionChanges.NONE),
-        isNew ? List.of() : live.deltas(),
-        Set.of(),
-        isNew ? List.of() : live.risks(target.providers().json()),
-        notCompared,
-        "",
-        target.skipped().after(difference.plan().warnings()));
+            new RetentionOrder(changes).addTo(difference.steps(namespaces.isMissing())),
+            deployed
+                .map(former -> new SpecChanges(former, spec, target.providers().json()).changes())
+                .orElseGet(
+                    () ->
+                        isNew
+                            ? SpecOutline.ofNewCluster(difference.plan().spec())
+                            : OptionChanges.NONE),
+            isNew ? List.of() : live.deltas(),
+            Set.of(),
+            isNew ? List.of() : live.risks(target.providers().json()),
+            notCompared,
+            "",
+            target.skipped().after(difference.plan().warnings()))
+        .withKept(target.skipped().kept());
   }
 
   /** Deploys the cluster, and returns its plan. */
@@ -151,57 +167,60 @@ public final class Deployer implements AutoCloseable {
     namespaces.awaitDeletion(tracker);
     String json = target.providers().json().write(spec);
     boolean isOwnNamespace = namespaces.create();
-    try (ClusterLease lease = target.lease(offline, ResourceDifference.hash(json))) {
-      ResourceClient.request(
-          "take the Lease",
-          () -> {
-            lease.takeInTurn(tracker);
-            return lease;
-          });
-      target
-          .admission()
-          .accept(
-              Acceptance.deleting(object -> !Acceptance.holdsData(object))
-                  // Replicas leave the brokers that are removed. The operator makes all other
-                  // changes in Kafka.
-                  .or(Acceptance.changing(delta -> delta.path().equals(Subject.Topic.REPLICAS))));
-      ManualChanges changes;
-      ResourceDifference difference;
-      try {
-        changes = compare();
-        difference = changes.difference();
-        target.warnings().log(difference.plan());
-        dryRun(changes, state(json, Set.of()));
-        requireOperator(changes);
-      } catch (ProvisioningException e) {
-        if (isOwnNamespace) {
-          target.admission().accept(Acceptance.deleting(Namespace.class::isInstance));
-          namespaces.deleteIfUnused(client);
-        }
-        throw e;
-      }
-      RunningKafka running = new RunningKafka(target, client.api(), difference, tracker);
-      running.checkUpgrade(client);
-      running.prepare(true);
-      if (!difference.leavingBrokers().isEmpty()) {
-        // Moving partitions takes long enough for manual changes.
-        changes = compare();
-      }
-      if (new RetentionOrder(changes).isNeeded()
-          && new ExistingEntities(changes.difference()).mayAdoptRetentions()) {
-        changes = changes.withAdopted(running.readTopicsToProtect(client));
-      }
-      lease.recordSteps(List.of("apply the resources", "apply topics"));
-      tracker.beginStep(Step.Kind.OPERATOR);
-      change(changes, json, lease);
-      return StrimziPlanner.plan(
-          spec,
-          client.api(),
-          client
-              .get(Kind.KAFKA, names.cluster())
-              .flatMap(kafka -> kafka.text("/status/kafkaVersion")),
-          difference.plan().clusterId());
+    Request request =
+        target
+            .request(ResourceDifference.hash(json))
+            .including(offline)
+            .accepting(
+                Acceptance.deleting(
+                        object ->
+                            !Acceptance.holdsData(object)
+                                || (isOwnNamespace && object instanceof Namespace))
+                    // Replicas leave the brokers that are removed. The operator makes all other
+                    // changes in Kafka.
+                    .or(Acceptance.changing(delta -> delta.path().equals(Subject.Topic.REPLICAS))));
+    try (Call call = Call.open(target, request)) {
+      Locked locked = ResourceClient.request("take the Lease", () -> call.lock(tracker));
+      return new Deployer(this, locked.target()).deploy(locked, json, isOwnNamespace);
     }
+  }
+
+  private ClusterPlan deploy(Locked locked, String json, boolean isOwnNamespace) {
+    ManualChanges changes;
+    ResourceDifference difference;
+    try {
+      changes = compare();
+      difference = changes.difference();
+      target.warnings().log(difference.plan());
+      dryRun(changes, state(json, Set.of()));
+      requireOperator(changes);
+    } catch (ProvisioningException e) {
+      if (isOwnNamespace) {
+        namespaces.deleteIfUnused(client);
+      }
+      throw e;
+    }
+    RunningKafka running = new RunningKafka(target, client.api(), difference, tracker);
+    running.checkUpgrade(client);
+    running.prepare(true);
+    if (!difference.leavingBrokers().isEmpty()) {
+      // Moving partitions takes long enough for manual changes.
+      changes = compare();
+    }
+    if (new RetentionOrder(changes).isNeeded()
+        && new ExistingEntities(changes.difference()).mayAdoptRetentions()) {
+      changes = changes.withAdopted(running.readTopicsToProtect(client));
+    }
+    locked.recordSteps(List.of("apply the resources", "apply topics"));
+    tracker.beginStep(Step.Kind.OPERATOR);
+    change(changes, json, locked);
+    return StrimziPlanner.plan(
+        spec,
+        client.api(),
+        client
+            .get(Kind.KAFKA, names.cluster())
+            .flatMap(kafka -> kafka.text("/status/kafkaVersion")),
+        difference.plan().clusterId());
   }
 
   private Resource state(String json, Set<String> requested) {
@@ -291,7 +310,7 @@ public final class Deployer implements AutoCloseable {
             + ResourceClient.INSTALL);
   }
 
-  private void change(ManualChanges changes, String json, ClusterLease lease) {
+  private void change(ManualChanges changes, String json, Locked locked) {
     ResourceDifference difference = changes.difference();
     RetentionOrder order = new RetentionOrder(changes);
     store(json, order.words(false));
@@ -316,7 +335,7 @@ public final class Deployer implements AutoCloseable {
     new RunningKafka(target, client.api(), difference, tracker).unregisterRemovedBrokers();
 
     // Topics come last, since they may need the new brokers.
-    lease.recordSteps(List.of("apply topics"));
+    locked.recordSteps(List.of("apply topics"));
     tracker.beginStep(Step.Kind.TOPICS);
     entities.addAll(apply(compareTopics(changes, operator, entities), Kind.TOPIC));
     store(json, Set.of());

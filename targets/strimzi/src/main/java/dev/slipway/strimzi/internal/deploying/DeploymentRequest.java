@@ -1,15 +1,18 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.core.internal.change.Delta;
+import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.UserPlan;
 import dev.slipway.core.problem.InvalidPlanException;
 import dev.slipway.core.problem.Problem;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
+import dev.slipway.kubernetes.internal.state.UnappliedChange;
 import dev.slipway.kubernetes.internal.write.HandChanges;
 import dev.slipway.kubernetes.internal.write.RequestedValues;
 import dev.slipway.kubernetes.internal.write.SpecifiedValues;
+import dev.slipway.kubernetes.internal.write.UndoneChanges;
 import dev.slipway.strimzi.internal.rendering.StrimziPlanner;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +69,7 @@ final class DeploymentRequest {
    * @param made those that are applied
    */
   Set<String> words(List<Delta> listed, List<Delta> made) {
-    return handChanges().requested().words(listed, made);
+    return UnappliedChange.words(handChanges().requested().unapplied(listed, made));
   }
 
   /** Returns the principal under which the specifications have the ACLs of a user. */
@@ -112,30 +115,34 @@ final class DeploymentRequest {
             : plan.map(SpecifiedValues::of);
     RequestedValues requested =
         new RequestedValues(
-            () -> stored, given, state.requested().orElse(Set.of()), change -> false, Set.of());
+            () -> stored,
+            given,
+            UnappliedChange.of(state.requested().orElse(Set.of())),
+            change -> false);
+    UndoneChanges named = target.options().transition().undone().withPrincipalsIn(specified.plan());
     return new Former(
-        plan, state.requested(), new HandChanges(requested, HandChanges.Mode.KEEP, this::warn));
+        plan,
+        state.requested(),
+        new HandChanges(requested, plan.map(named::withPrincipalsIn).orElse(named), this::warn));
   }
 
   /** Reports a kept value. Its fix names the resources, since the operator undoes other changes. */
-  private void warn(Problem kept) {
+  private void warn(HandChanges.Kept kept) {
+    Subject subject = kept.change().subject();
     String fix =
-        kept.place().startsWith("security.")
+        subject instanceof Subject.Acl
             ? "leave them as long as the user has a valid certificate or an open connection. Only to end the lock-out, remove them from the KafkaUser"
             : "add the present value to the specification. If these records may be deleted, set the specified value in the "
-                + (kept.place().startsWith("kafka.topics") ? "KafkaTopic" : "Kafka resource")
-                + " instead";
-    target
-        .skipped()
-        .addAll(
-            List.of(
-                new Problem(
-                    kept.code(),
-                    kept.severity(),
-                    kept.place(),
-                    kept.value(),
-                    kept.expectation(),
-                    fix)),
-            tracker);
+                + (subject instanceof Subject.Topic ? "KafkaTopic" : "Kafka resource");
+    Problem found = kept.warning();
+    Problem warning =
+        new Problem(
+            found.code(),
+            found.severity(),
+            found.place(),
+            found.value(),
+            found.expectation(),
+            fix + ", or use " + HandChanges.option(subject));
+    target.skipped().add(new HandChanges.Kept(kept.change(), warning), tracker);
   }
 }

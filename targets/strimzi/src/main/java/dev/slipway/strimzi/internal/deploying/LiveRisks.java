@@ -8,6 +8,7 @@ import dev.slipway.core.internal.write.Retentions;
 import dev.slipway.core.json.SpecJson;
 import dev.slipway.core.plan.AclPlan;
 import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.UserPlan;
 import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.review.DeltaRisks;
@@ -61,13 +62,21 @@ record LiveRisks(ManualChanges changes, Optional<ClusterPlan> deployed) {
     changes.topics().forEach(topic -> deltas.addAll(ofTopic(topic)));
     deltas.addAll(ofBrokers(planned));
     if (difference().plan().spec().security().isPresent()) {
-      deltas.addAll(Delta.ofAcls(acls(existingUsers()), acls(difference().rendered(Kind.USER))));
+      deltas.addAll(Delta.ofAcls(acls(existingUsers()), acls(resultingUsers())));
     }
     return deltas;
   }
 
   private Stream<Resource> users() {
     return Stream.concat(existingUsers().stream(), difference().rendered(Kind.USER).stream());
+  }
+
+  /** Returns the users after the deployment. One that isn't applied keeps the rules of others. */
+  private List<Resource> resultingUsers() {
+    Set<Resource> changed = Set.copyOf(difference().changed(Kind.USER));
+    return difference().rendered(Kind.USER).stream()
+        .map(user -> changed.contains(user) ? user : difference().existing(user).orElse(user))
+        .toList();
   }
 
   private List<Resource> existingUsers() {
@@ -146,7 +155,41 @@ record LiveRisks(ManualChanges changes, Optional<ClusterPlan> deployed) {
       risks.add(
           ChangeRisk.ofDeltas(RiskCode.FINALIZED_BY_OPERATOR, List.of(version), planned.get()));
     }
+    risks.addAll(ofRestoredAcls(rated));
     risks.addAll(new BrokerRestart(difference()).risks());
     return risks;
+  }
+
+  /** Rates the ALLOW ACLs that the stored specification has, and the resources have lost. */
+  private List<ChangeRisk> ofRestoredAcls(List<Delta> deltas) {
+    Set<AclPlan> stored =
+        deployed.stream()
+            .flatMap(plan -> UserPlan.of(plan.spec(), plan.listeners()).stream())
+            .flatMap(
+                user ->
+                    user.acls().stream()
+                        .filter(acl -> !acl.isDenied())
+                        .map(
+                            acl ->
+                                new AclPlan(
+                                    user.name(),
+                                    acl.resource(),
+                                    acl.name(),
+                                    acl.isPrefix(),
+                                    acl.operation(),
+                                    false,
+                                    acl.host())))
+            .collect(Collectors.toSet());
+    List<Delta> restored =
+        deltas.stream()
+            .filter(
+                delta ->
+                    delta.after().isPresent()
+                        && delta.subject() instanceof Subject.Acl entry
+                        && stored.contains(entry.acl()))
+            .toList();
+    return restored.isEmpty()
+        ? List.of()
+        : List.of(ChangeRisk.ofDeltas(RiskCode.RESTORED_ACLS, restored));
   }
 }

@@ -64,9 +64,12 @@ final class ManualChanges {
     configs.forEach((name, change) -> desired.put(name, change.desired()));
     users.forEach((name, change) -> desired.put(name, change.desired()));
     Set<String> losingFields =
-        configs.values().stream()
-            .filter(ConfigChange::removesForeign)
-            .map(change -> change.desired().toString())
+        Stream.concat(
+                configs.values().stream()
+                    .filter(ConfigChange::removesForeign)
+                    .map(ConfigChange::desired),
+                users.values().stream().filter(AclChange::removesDenials).map(AclChange::desired))
+            .map(Resource::toString)
             .collect(Collectors.toSet());
     difference = specified.withResources(new ArrayList<>(desired.values()), losingFields);
   }

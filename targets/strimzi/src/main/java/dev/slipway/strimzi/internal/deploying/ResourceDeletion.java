@@ -5,7 +5,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
+import dev.slipway.kubernetes.internal.call.Call;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
 import dev.slipway.kubernetes.internal.session.TargetContext;
@@ -37,20 +37,33 @@ public record ResourceDeletion(TargetContext target, ClusterPlan plan, boolean w
     if (!hasResources && namespaces.findCreated().isEmpty()) {
       return;
     }
-    try (ClusterLease lease = target.lease(plan, PURPOSE)) {
-      lease.keep(List.of(PURPOSE));
-      lease.takeInTurn(tracker);
-      target.admission().accept(rules.acceptance());
-      if (hasResources) {
-        deleteResources(client, tracker);
-        state.ifPresent(client::delete);
-      }
-      namespaces.deleteIfUnused(client);
-    }
+    Call.run(
+        target,
+        target
+            .request(PURPOSE)
+            .withSteps(List.of(PURPOSE))
+            .including(plan)
+            .accepting(rules.acceptance()),
+        tracker,
+        locked -> {
+          new ResourceDeletion(locked.target(), plan, withVolumes).delete(tracker);
+          return true;
+        });
   }
 
-  private void deleteResources(ResourceClient client, ProgressTracker tracker) {
+  /** Deletes what exists while the Lease is held. */
+  private void delete(ProgressTracker tracker) {
+    ResourceClient client = ResourceClient.of(target.writer(), Names.of(plan.spec()));
     Observed observed = Observed.read(client);
+    Optional<Resource> state = client.get(Kind.SECRET, client.names().state());
+    if (new DeletionRules(plan, withVolumes).hasResources(observed, state.isPresent())) {
+      deleteResources(client, observed, tracker);
+      state.ifPresent(client::delete);
+    }
+    new Namespaces(target.writer(), plan.spec()).deleteIfUnused(client);
+  }
+
+  private void deleteResources(ResourceClient client, Observed observed, ProgressTracker tracker) {
     DeletionRules rules = new DeletionRules(plan, withVolumes);
     rules.requireOwnPools(observed);
     client.requireKeptVolumes(

@@ -10,8 +10,9 @@ import dev.slipway.core.target.ClusterNode;
 import dev.slipway.core.target.ClusterStatus;
 import dev.slipway.core.target.ClusterStatus.NodeStatus;
 import dev.slipway.kubernetes.advice.Diagnosis;
+import dev.slipway.kubernetes.internal.call.Call;
+import dev.slipway.kubernetes.internal.call.HolderSteps;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
-import dev.slipway.kubernetes.internal.session.ClusterLease;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.kubernetes.internal.write.TerminatingClaim;
 import dev.slipway.strimzi.internal.resource.Names;
@@ -52,7 +53,7 @@ public record StatusReader(TargetContext target, ClusterPlan plan) {
                 false));
       }
     }
-    ClusterLease.HolderSteps steps = target.lease(plan, "").stepsOfHolder();
+    HolderSteps steps = Call.stepsOfLivingHolder(target);
     return new ClusterStatus(plan, nodes, steps.completed(), steps.remaining(), verification);
   }
 

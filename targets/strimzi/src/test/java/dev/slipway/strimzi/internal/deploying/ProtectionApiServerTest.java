@@ -489,6 +489,49 @@ class ProtectionApiServerTest {
   }
 
   @Test
+  void undoesOnlyNamedManualChanges() {
+    use("named");
+    ClusterSpec spec =
+        spec(Map.of(), Map.of(RETENTION, DAY)).toBuilder()
+            .security(security -> security.user("app", user -> user.produce("audit")))
+            .build();
+    create(spec);
+    set(topic(), RETENTION, MONTH);
+    deny("*");
+
+    assertThat(target.diff(spec).summary().kept()).hasSize(2);
+    assertThat(target.diff(spec).warnings().toString())
+        .contains("undoManualChanges(\"topic/audit\")");
+    StrimziTarget ofTopic = target.undoManualChanges("topic/audit", "topic/other");
+    assertThat(ofTopic.diff(spec).summary().risks())
+        .extracting(Risk::kind)
+        .containsExactly(Risk.Kind.DELETES_DATA);
+    finish(begin(ofTopic, spec));
+    assertThat(topic().config()).isEqualTo(Map.of(RETENTION, DAY));
+    assertThat(denials()).containsExactly("*");
+
+    StrimziTarget ofUser = target.undoManualChanges("user/app");
+    assertThat(ofUser.diff(spec).summary().risks())
+        .extracting(Risk::kind)
+        .containsExactly(Risk.Kind.WEAKENS_SECURITY);
+    finish(begin(ofUser, spec));
+    assertThat(denials()).isEmpty();
+
+    patch(user(), "{\"spec\": {\"authorization\": null}}");
+    assertThat(target.diff(spec).summary().risks())
+        .singleElement()
+        .asString()
+        .contains("removed by hand");
+
+    ClusterSpec withoutRules = spec.withoutUser("app").editUser("app", user -> {});
+    deploy(withoutRules);
+    deny("*");
+    finish(begin(ofUser, withoutRules));
+    assertThat(denials()).isEmpty();
+    assertThat(target.diff(withoutRules).isEmpty()).isTrue();
+  }
+
+  @Test
   void keepsAddedAndRemovedSettingsOfTopic() {
     use("edited");
     ClusterSpec spec =
@@ -602,7 +645,10 @@ class ProtectionApiServerTest {
             .put("operations", List.of("All"));
     var rules =
         user().json().withObject("/spec/authorization").withArrayProperty("acls").add(rule.node());
-    patch(user(), object("spec", object("authorization", object("acls", rules))).toString());
+    patch(
+        user(),
+        object("spec", object("authorization", object("type", "simple").put("acls", rules)))
+            .toString());
   }
 
   private Stream<String> denials() {

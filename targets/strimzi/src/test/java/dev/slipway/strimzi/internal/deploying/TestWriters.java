@@ -1,6 +1,7 @@
 package dev.slipway.strimzi.internal.deploying;
 
 import dev.slipway.kubernetes.internal.write.KubernetesWriter;
+import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.WriteAdmission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -11,9 +12,9 @@ public final class TestWriters {
 
   /** Returns the writer of a call that holds its Lease, and has accepted everything. */
   public static KubernetesWriter in(KubernetesClient client, String namespace) {
-    WriteAdmission admission = new WriteAdmission(namespace, namespace);
-    admission.hold(() -> {});
-    admission.accept(effect -> true);
+    WriteAdmission admission =
+        WriteAdmission.withoutLease(namespace, namespace)
+            .under(() -> {}, Request.of(namespace, namespace, "a test").accepting(effect -> true));
     return new KubernetesWriter(client, admission);
   }
 }
