@@ -2,11 +2,13 @@ package dev.slipway.kubernetes.internal.change;
 
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
+import dev.slipway.core.plan.AclPlan;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.kubernetes.internal.detail.RiskDetails;
 import dev.slipway.kubernetes.internal.detail.ValueChange;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -84,5 +86,18 @@ public record ChangeRisk(
   @Override
   public String toString() {
     return toRisk().toString();
+  }
+
+  /** Returns the risk of the added ACLs that a finished change had created, if there are any. */
+  public static List<ChangeRisk> ofRestoredAcls(List<Delta> deltas, Predicate<AclPlan> wasCreated) {
+    List<Delta> restored =
+        deltas.stream()
+            .filter(
+                delta ->
+                    delta.after().isPresent()
+                        && delta.subject() instanceof Subject.Acl entry
+                        && wasCreated.test(entry.acl()))
+            .toList();
+    return restored.isEmpty() ? List.of() : List.of(ofDeltas(RiskCode.RESTORED_ACLS, restored));
   }
 }

@@ -258,17 +258,7 @@ public final class RequestedChanges {
    * Returns the risk of the ACLs among some changes that were removed by hand, if there are any.
    */
   public List<ChangeRisk> ofRestoredAcls(List<Delta> inKafka) {
-    List<Delta> restored =
-        inKafka.stream()
-            .filter(
-                delta ->
-                    delta.after().isPresent()
-                        && delta.subject() instanceof Subject.Acl entry
-                        && hasCreated(entry.acl()))
-            .toList();
-    return restored.isEmpty()
-        ? List.of()
-        : List.of(ChangeRisk.ofDeltas(RiskCode.RESTORED_ACLS, restored));
+    return ChangeRisk.ofRestoredAcls(inKafka, this::hasCreated);
   }
 
   private boolean isChanged(Subject subject, String path) {

@@ -180,16 +180,6 @@ record LiveRisks(ManualChanges changes, Optional<ClusterPlan> deployed) {
                                     false,
                                     acl.host())))
             .collect(Collectors.toSet());
-    List<Delta> restored =
-        deltas.stream()
-            .filter(
-                delta ->
-                    delta.after().isPresent()
-                        && delta.subject() instanceof Subject.Acl entry
-                        && stored.contains(entry.acl()))
-            .toList();
-    return restored.isEmpty()
-        ? List.of()
-        : List.of(ChangeRisk.ofDeltas(RiskCode.RESTORED_ACLS, restored));
+    return ChangeRisk.ofRestoredAcls(deltas, stored::contains);
   }
 }
