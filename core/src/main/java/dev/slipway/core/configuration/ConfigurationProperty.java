@@ -76,6 +76,14 @@ public final class ConfigurationProperty<T> {
           true,
           "Whether the child JVM of an embedded cluster is kept for the next cluster");
 
+  /** A switch that lets the embedded brokers of fixtures respond early to an idle fetch request. */
+  public static final ConfigurationProperty<Boolean> EARLY_FETCH_RESPONSE =
+      new ConfigurationProperty<>(
+          "early-fetch-response",
+          ValueType.flag(),
+          true,
+          "Whether the embedded brokers of fixtures respond early to a consumer's idle fetch request if another request waits behind it");
+
   /** A switch that adapts the file operations of embedded brokers to Windows. */
   public static final ConfigurationProperty<Boolean> WINDOWS_ADAPTATION =
       new ConfigurationProperty<>(
@@ -144,6 +152,7 @@ public final class ConfigurationProperty<T> {
         PAGE_WAIT,
         ARCHIVE,
         WARM_START,
+        EARLY_FETCH_RESPONSE,
         WINDOWS_ADAPTATION,
         SERVERS,
         KAFKA_VERSION,

@@ -66,6 +66,7 @@ class ConfigurationTest {
             Map.entry(ConfigurationProperty.PAGE_WAIT, "PT1M"),
             Map.entry(ARCHIVE, "prepared"),
             Map.entry(ConfigurationProperty.WARM_START, "false"),
+            Map.entry(ConfigurationProperty.EARLY_FETCH_RESPONSE, "false"),
             Map.entry(ConfigurationProperty.WINDOWS_ADAPTATION, "false"),
             Map.entry(K3S_IMAGE, "rancher/k3s:v1.33.1-k3s1"),
             Map.entry(ConfigurationProperty.SERVERS, "target/kafka"),
@@ -189,7 +190,7 @@ class ConfigurationTest {
             "system property slipway.targets: Slipway has no such property, and ignores it (expected: slipway.target)",
             "system property slipway.moon.url: Slipway has no such property, and ignores it (expected: one of"
                 + " slipway.target, slipway.reuse, slipway.linger, slipway.keep-on-failure,"
-                + " slipway.page, slipway.page-wait, slipway.archive, slipway.warm-start, slipway.windows-adaptation, slipway.servers, slipway.kafka-version, slipway.k3s.image)",
+                + " slipway.page, slipway.page-wait, slipway.archive, slipway.warm-start, slipway.early-fetch-response, slipway.windows-adaptation, slipway.servers, slipway.kafka-version, slipway.k3s.image)",
             "environment variable SLIPWAY_REUSED: Slipway has no such property, and ignores it (expected:"
                 + " SLIPWAY_REUSE)");
   }
