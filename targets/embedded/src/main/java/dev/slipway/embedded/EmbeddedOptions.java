@@ -39,6 +39,7 @@ record EmbeddedOptions(
     boolean startsWarm,
     boolean sharesJvm,
     boolean adaptsToWindows,
+    boolean respondsEarly,
     List<Path> servers,
     Optional<String> kafkaVersion,
     Optional<ContainerAccess> containers) {
@@ -85,6 +86,7 @@ record EmbeddedOptions(
         true,
         false,
         true,
+        false,
         List.of(),
         Optional.empty(),
         Optional.empty());
@@ -132,6 +134,7 @@ record EmbeddedOptions(
         draft.startsWarm,
         draft.sharesJvm,
         draft.adaptsToWindows,
+        draft.respondsEarly,
         draft.servers,
         draft.kafkaVersion,
         draft.containers);
@@ -154,6 +157,7 @@ record EmbeddedOptions(
     boolean startsWarm;
     boolean sharesJvm;
     boolean adaptsToWindows;
+    boolean respondsEarly;
     List<Path> servers;
     Optional<String> kafkaVersion;
     Optional<ContainerAccess> containers;
@@ -174,6 +178,7 @@ record EmbeddedOptions(
       this.startsWarm = options.startsWarm;
       this.sharesJvm = options.sharesJvm;
       this.adaptsToWindows = options.adaptsToWindows;
+      this.respondsEarly = options.respondsEarly;
       this.servers = options.servers;
       this.kafkaVersion = options.kafkaVersion;
       this.containers = options.containers;

@@ -396,6 +396,11 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
     return with(draft -> draft.sharesJvm = true);
   }
 
+  /** Returns a target whose brokers respond early to idle fetch requests, or don't. */
+  EmbeddedTarget withEarlyFetchResponse(boolean enabled) {
+    return with(draft -> draft.respondsEarly = enabled);
+  }
+
   /**
    * Ignores the mesh of a specification, and with it the identities of clients. Plan and report
    * mention this. If unspecified, a specification with a mesh is refused.

@@ -1,6 +1,7 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.configuration.Configuration;
+import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.target.Deployment;
 import dev.slipway.core.target.TestRun;
 import dev.slipway.core.target.TestTarget;
@@ -28,7 +29,12 @@ public final class EmbeddedTestTargets implements TestTargetProvider {
 
   @Override
   public TestTarget open(TestRun run) {
-    return new Loopback(EmbeddedTarget.create(Configuration.ofTestRun(run::setting)).sharingJvm());
+    Configuration configuration = Configuration.ofTestRun(run::setting);
+    return new Loopback(
+        EmbeddedTarget.create(configuration)
+            .sharingJvm()
+            .withEarlyFetchResponse(
+                configuration.value(ConfigurationProperty.EARLY_FETCH_RESPONSE)));
   }
 
   private record Loopback(EmbeddedTarget target) implements TestTarget {

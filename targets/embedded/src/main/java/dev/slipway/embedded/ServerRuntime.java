@@ -3,6 +3,7 @@ package dev.slipway.embedded;
 import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
+import dev.slipway.embedded.internal.bundle.ServerCatalog;
 import dev.slipway.embedded.internal.process.ClassDataArchive;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.Optional;
  *
  * @param archive the class-data archive of the servers, which may not exist yet; empty if none is
  *     to be used
- * @param jvmOptions the options for an existing archive, and for the adaptation to Windows
+ * @param jvmOptions the options for an existing archive, for the adaptation to Windows, and for
+ *     early fetch responses
  */
 record ServerRuntime(
     ServerBundle bundle, Optional<ClassDataArchive> archive, List<String> jvmOptions) {
@@ -26,6 +28,14 @@ record ServerRuntime(
     if (!options.adaptsToWindows()) {
       jvmOptions.add("-D" + ConfigurationProperty.WINDOWS_ADAPTATION + "=false");
     }
+    if (options.respondsEarly() && (options.servers().isEmpty() || isBundled(bundle, spec))) {
+      jvmOptions.add("-D" + ConfigurationProperty.EARLY_FETCH_RESPONSE + "=true");
+    }
     return new ServerRuntime(bundle, archive, List.copyOf(jvmOptions));
+  }
+
+  /** Checks whether the servers are those of an artifact, and not those of a folder. */
+  private static boolean isBundled(ServerBundle bundle, ClusterSpec spec) {
+    return bundle.versions().equals(ServerCatalog.of(List.of()).versions(spec.kafka().version()));
   }
 }
