@@ -1,6 +1,7 @@
 package dev.slipway.node;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.node.internal.fetch.EarlyFetchResponse;
 import dev.slipway.node.internal.windows.LogDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ final class KafkaBroker implements HostedServer {
     LogDirectory.of(config).recover();
     new QuorumWait(parsed.zkConnect()).await();
     KafkaServer broker = startWithRetries(parsed);
+    EarlyFetchResponse.install(broker);
     awaitFirstMetadata(parsed.brokerId());
     started.run();
     broker.awaitShutdown();

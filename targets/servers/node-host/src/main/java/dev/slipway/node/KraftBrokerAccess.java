@@ -1,6 +1,7 @@
 package dev.slipway.node;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.node.internal.fetch.EarlyFetchResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,10 @@ final class KraftBrokerAccess implements MetadataWait.BrokerMetadata {
     } catch (ReflectiveOperationException e) {
       throw KraftInternals.moved(e);
     }
+  }
+
+  void installEarlyFetchResponse() {
+    EarlyFetchResponse.install(broker);
   }
 
   void prefetchProducerIds() {

@@ -56,6 +56,7 @@ final class KraftNode implements HostedServer {
       snapshots = TopicSnapshots.install(running);
       RaftBuffers.share(running);
     }
+    broker().ifPresent(KraftBrokerAccess::installEarlyFetchResponse);
     started.run();
     running.awaitShutdown();
   }
