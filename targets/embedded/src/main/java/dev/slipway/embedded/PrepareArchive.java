@@ -1,15 +1,22 @@
 package dev.slipway.embedded;
 
 import dev.slipway.core.model.KafkaSpec;
+import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerCatalog;
+import dev.slipway.embedded.internal.process.ClassDataArchive;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
  * A program that calls {@link EmbeddedTarget#prepareArchive(String)} for each Kafka server on the
- * class path, for building images of machines that run tests. Run it with the JDK of the tests.
+ * class path, for building images of machines that run tests. Without arguments, it also creates
+ * the archives of Kafka Connect and the schema registry, if they are on the class path. Run it with
+ * the JDK of the tests.
  */
 public final class PrepareArchive {
+  private static final List<String> SERVICES =
+      List.of("dev.slipway.connect.KafkaConnect", "dev.slipway.registry.SchemaRegistry");
+
   private PrepareArchive() {}
 
   /**
@@ -28,6 +35,19 @@ public final class PrepareArchive {
     // Without a server, the attempt names the missing artifact.
     for (String version : versions.isEmpty() ? List.of(KafkaSpec.DEFAULT_VERSION) : versions) {
       System.out.println(target.prepareArchive(version));
+    }
+    // Services always use the user's cache.
+    if (args.length == 0) {
+      SERVICES.forEach(PrepareArchive::prepareService);
+    }
+  }
+
+  private static void prepareService(String className) {
+    try {
+      Class<?> owner = Class.forName(className, false, PrepareArchive.class.getClassLoader());
+      System.out.println(ClassDataArchive.of(ServerBundle.unpackBeside(owner)).make());
+    } catch (ClassNotFoundException unused) {
+      // The tests don't have this service.
     }
   }
 }

@@ -21,12 +21,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarInputStream;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("thorough")
 class ServerClassesTest {
   /** Lines to leave out: comments, and classes of class loaders that exist in one run only. */
-  private static final String IGNORED_LINES = "#.*|jdk/proxy[0-9]+/.*|.* source: .*";
+  private static final String IGNORED_LINES = "#.*|jdk/proxy[0-9]+/.*|.*[$]Proxy[0-9]+|.* source: .*";
 
   /** A bundle of server jars. */
   @SuppressWarnings("ImmutableEnumChecker") // the list is immutable
@@ -58,7 +61,7 @@ class ServerClassesTest {
     }
 
     Path list() {
-      return Path.of("../../targets/servers", module, "src", "build", "classes.lst");
+      return ServerClassesTest.list(module);
     }
   }
 
@@ -66,31 +69,64 @@ class ServerClassesTest {
   @EnumSource
   @EnabledIfSystemProperty(named = "classes.update", matches = ".*")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "replaces java by a script for /bin/sh")
-  void updatesClassLists(Bundle bundle, @TempDir Path temp) throws Exception {
+  void updatesClassLists(Bundle bundle, @TempDir Path temp) throws Throwable {
     Set<String> loaded = new TreeSet<>();
     for (MetadataMode mode : bundle.modes) {
-      Path list = temp.resolve(mode.name());
-      // Child processes take nothing from the environment except the Java home of their parent.
-      Path java = Files.createDirectories(temp.resolve("bin")).resolve("java");
-      String home = System.getProperty("java.home");
-      Files.writeString(
-          java,
-          "#!/bin/sh\nexec '%s/bin/java' -Xshare:off -XX:DumpLoadedClassList='%s' \"$@\"\n"
-              .formatted(home, list));
-      assertThat(java.toFile().setExecutable(true)).isTrue();
-      System.setProperty("java.home", temp.toString());
-      try {
-        for (boolean secured : List.of(false, true)) {
-          runCluster(bundle.version, mode, secured, temp.resolve("data-of-" + mode + secured));
-          Files.readAllLines(list).stream()
-              .filter(line -> !line.matches(IGNORED_LINES))
-              .forEach(loaded::add);
-        }
-      } finally {
-        System.setProperty("java.home", home);
+      for (boolean secured : List.of(false, true)) {
+        loaded.addAll(
+            loadedBy(
+                temp,
+                () ->
+                    runCluster(
+                        bundle.version, mode, secured, temp.resolve("data-of-" + mode + secured))));
       }
     }
     Files.write(bundle.list(), loaded, StandardCharsets.UTF_8);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "classes.update", matches = ".*")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "replaces java by a script for /bin/sh")
+  void updatesClassListsOfServices(@TempDir Path temp) throws Throwable {
+    System.setProperty("slipway.archive", "off");
+    try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(ServiceUses.CLUSTER)) {
+      Files.write(
+          list("connect"), loadedBy(temp, () -> ServiceUses.connect(kafka, temp, server -> {})));
+      Files.write(
+          list("schema-registry"), loadedBy(temp, () -> ServiceUses.registry(server -> {})));
+    } finally {
+      System.clearProperty("slipway.archive");
+    }
+  }
+
+  private static Path list(String module) {
+    return Path.of("../../targets/servers", module, "src", "build", "classes.lst");
+  }
+
+  /** Returns the lines of the class list of the child JVM that a task launches. */
+  private static Set<String> loadedBy(Path temp, Executable task) throws Throwable {
+    Path list = temp.resolve("loaded.lst");
+    // Child processes take nothing from the environment except the Java home of their parent.
+    Path java = Files.createDirectories(temp.resolve("bin")).resolve("java");
+    String home = System.getProperty("java.home");
+    Files.writeString(
+        java,
+        "#!/bin/sh\nexec '%s/bin/java' -Xshare:off -XX:DumpLoadedClassList='%s' \"$@\"\n"
+            .formatted(home, list));
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    System.setProperty("java.home", temp.toString());
+    try {
+      task.execute();
+    } finally {
+      System.setProperty("java.home", home);
+    }
+    // The last line of a killed JVM may be incomplete.
+    String lines = Files.readString(list);
+    return lines
+        .substring(0, lines.lastIndexOf('\n'))
+        .lines()
+        .filter(line -> !line.matches(IGNORED_LINES))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**

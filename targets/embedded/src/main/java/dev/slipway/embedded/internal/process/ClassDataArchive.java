@@ -155,7 +155,7 @@ public final class ClassDataArchive {
           return Optional.of(file);
         }
         LOG.warn(
-            "The class-data archive {} is damaged, so Slipway deletes it. Clusters start more slowly until there is a new archive.",
+            "The class-data archive {} is damaged, so Slipway deletes it. Servers start more slowly until there is a new archive.",
             file);
         Files.deleteIfExists(file);
       }
@@ -163,7 +163,7 @@ public final class ClassDataArchive {
       // No archive has been created on this machine yet.
     } catch (IOException e) {
       LOG.warn(
-          "The class-data archive in {} cannot be read ({}). Clusters start more slowly without the archive.",
+          "The class-data archive in {} cannot be read ({}). Servers start more slowly without the archive.",
           folder,
           IoErrorMessage.of(e));
     }
@@ -201,17 +201,17 @@ public final class ClassDataArchive {
     if (!OperatingSystem.isWindows()) {
       command.addAll(List.of("nice", "-n", Integer.toString(niceness)));
     }
-    command.addAll(dump(delay.toString()));
     try {
-      Files.createDirectories(folder);
+      List<String> dump = dump(delay.toString());
+      command.addAll(dump);
       LOG.info("Creating a class-data archive in {}: later starts will be faster", folder);
       try {
         silent(command).start();
       } catch (IOException noSuchProgram) {
-        silent(dump(delay.toString())).start();
+        silent(dump).start();
       }
     } catch (IOException e) {
-      LOG.debug("No class-data archive could be created; clusters start without it", e);
+      LOG.debug("No class-data archive could be created; servers start without it", e);
     }
   }
 
@@ -231,7 +231,7 @@ public final class ClassDataArchive {
   public Path make() {
     if (!isPossible()) {
       throw new IllegalStateException(
-          "No class-data archive can be created in %s, because the path is too long or contains '%s'.\n  fix: set another folder with cacheIn(...)"
+          "No class-data archive can be created in %s, because the path contains '%s'.\n  fix: set another folder with cacheIn(...)"
               .formatted(folder, File.pathSeparator));
     }
     Optional<Path> whole = find();
@@ -239,7 +239,6 @@ public final class ClassDataArchive {
       return whole.get();
     }
     try {
-      Files.createDirectories(folder);
       silent(dump("wait")).start().waitFor();
       return find().orElseThrow(this::notMade);
     } catch (IOException e) {
@@ -284,18 +283,20 @@ public final class ClassDataArchive {
   }
 
   /**
-   * Returns the command that creates the archive. Its program is part of the server jars, so it has
-   * their class path too.
+   * Prepares the folder, and returns the command that creates the archive in it. Its program is
+   * part of the server jars, so it has their class path too.
    */
-  private List<String> dump(String turn) {
+  private List<String> dump(String turn) throws IOException {
+    Files.createDirectories(folder);
+    String classPath = ClassPathOption.of(bundle.classPath(), folder, Path.of(name + ".classpath"));
     List<String> command = new ArrayList<>();
     command.add(ChildLaunch.java().toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m"));
-    command.addAll(List.of("-cp", ClassPathOption.plain(bundle.classPath()), DUMP));
+    command.addAll(List.of("-cp", classPath, DUMP));
     command.addAll(List.of(turn, folder.toString(), name, ChildLaunch.java().toString()));
     command.add(bundle.classList().toString());
     command.addAll(SHARED_OPTIONS);
-    command.addAll(List.of("-cp", ClassPathOption.plain(bundle.classPath())));
+    command.addAll(List.of("-cp", classPath));
     return command;
   }
 

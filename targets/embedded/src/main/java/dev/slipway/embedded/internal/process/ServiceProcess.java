@@ -1,5 +1,6 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.internal.thread.DaemonThreads;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.core.probe.TimeLimit;
@@ -17,13 +18,15 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
  * A child JVM with a server that has a REST API on the loopback address. It ends when it is closed,
- * or with this JVM.
+ * or with this JVM. Its class-data archive has only classes of the server's own jars, and none of
+ * plug-ins.
  */
 public final class ServiceProcess implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(25);
@@ -33,9 +36,12 @@ public final class ServiceProcess implements AutoCloseable {
   private static final String OUT_OF_MEMORY = "Terminating due to java.lang.OutOfMemoryError";
 
   private final String name;
+  private final ClassDataArchiveMode archiveMode =
+      ClassDataArchiveMode.of(Configuration.ofProcess());
   private final PortReservations ports = PortReservations.open();
   private final int port = ports.any();
   private final ClusterDirectory folder;
+  private final ClassDataArchive archive;
   private final ChildLaunch launch;
   private final Process process;
   private volatile boolean closed;
@@ -55,7 +61,12 @@ public final class ServiceProcess implements AutoCloseable {
       created.letNativeLibrariesLoad(
           List.of(UserTempFolder.ofThisUser(), bundle.tempFolderBeside()));
       folder = created;
-      launch = new ChildLaunch(name, bundle, folder, HEAP, options.apply(port), failure -> {});
+      archive = ClassDataArchive.of(bundle);
+      List<String> jvmOptions = new ArrayList<>(options.apply(port));
+      if (archiveMode.uses()) {
+        jvmOptions.addAll(archive.jvmOptions());
+      }
+      launch = new ChildLaunch(name, bundle, folder, HEAP, jvmOptions, failure -> {});
       process = launch.start();
     } catch (IOException | RuntimeException e) {
       ports.close();
@@ -113,6 +124,10 @@ public final class ServiceProcess implements AutoCloseable {
     checkAlive();
     if (!inTime) {
       throw failure("does not respond within " + time.toSeconds() + " s" + limit.extension());
+    }
+    // The archive is created after the start, since it would slow the start down.
+    if (archiveMode.makes()) {
+      archive.makeInBackground();
     }
   }
 
