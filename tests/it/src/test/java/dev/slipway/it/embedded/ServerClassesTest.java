@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
@@ -42,7 +43,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("thorough")
 class ServerClassesTest {
   /** Lines to leave out: comments, and classes of class loaders that exist in one run only. */
-  private static final String IGNORED_LINES = "#.*|jdk/proxy[0-9]+/.*|.*[$]Proxy[0-9]+|.* source: .*";
+  private static final String IGNORED_LINES =
+      "#.*|jdk/proxy[0-9]+/.*|.*[$]Proxy[0-9]+|.* source: .*";
 
   /** A bundle of server jars. */
   @SuppressWarnings("ImmutableEnumChecker") // the list is immutable
@@ -88,6 +90,7 @@ class ServerClassesTest {
   @EnabledIfSystemProperty(named = "classes.update", matches = ".*")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "replaces java by a script for /bin/sh")
   void updatesClassListsOfServices(@TempDir Path temp) throws Throwable {
+    Properties before = (Properties) System.getProperties().clone();
     System.setProperty("slipway.archive", "off");
     try (EmbeddedDeployment kafka = EmbeddedTarget.create().deploy(ServiceUses.CLUSTER)) {
       Files.write(
@@ -95,7 +98,7 @@ class ServerClassesTest {
       Files.write(
           list("schema-registry"), loadedBy(temp, () -> ServiceUses.registry(server -> {})));
     } finally {
-      System.clearProperty("slipway.archive");
+      System.setProperties(before);
     }
   }
 

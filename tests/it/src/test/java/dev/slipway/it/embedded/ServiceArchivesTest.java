@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
@@ -56,11 +57,12 @@ class ServiceArchivesTest {
   @Test
   void usesNoArchiveIfTurnedOff() throws Exception {
     archive(SchemaRegistry.class);
+    Properties before = (Properties) System.getProperties().clone();
     System.setProperty("slipway.archive", "off");
     try (SchemaRegistry registry = SchemaRegistry.start()) {
       assertThat(Jvm.of(registry.log()).options()).doesNotContain("SharedArchiveFile");
     } finally {
-      System.clearProperty("slipway.archive");
+      System.setProperties(before);
     }
   }
 
