@@ -10,6 +10,7 @@ import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerCatalog;
 import dev.slipway.embedded.internal.network.ContainerAccess;
+import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.slipway.core.model.NodeSpec;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -22,6 +22,7 @@ import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.target.Target;
 import dev.slipway.embedded.internal.network.ContainerAccess;
 import dev.slipway.embedded.internal.process.ClassDataArchive;
+import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.net.InetAddress;
 import java.net.URISyntaxException;
 import java.net.URL;

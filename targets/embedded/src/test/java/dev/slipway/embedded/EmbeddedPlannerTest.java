@@ -14,6 +14,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.problem.ProblemCode;
 import dev.slipway.core.problem.Severity;
+import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

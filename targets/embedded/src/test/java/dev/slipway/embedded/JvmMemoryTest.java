@@ -11,6 +11,7 @@ import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.ZooKeeperSpec;
 import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

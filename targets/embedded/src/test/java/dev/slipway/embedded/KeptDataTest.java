@@ -16,6 +16,7 @@ import dev.slipway.core.model.ServiceAccount;
 import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.planning.Planner;
+import dev.slipway.embedded.internal.process.ClassDataArchiveMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -48,6 +48,8 @@ class ReleasedApiTest {
         .containsPattern("(?m)\\.ClusterAdmin: .* internal$")
         .containsPattern("(?m)\\.Delta: .* internal$");
     assertThat(InternalApiGrowth.between(released, presentApi()))
+        // Each setting must be a constant of this class.
+        .filteredOn(line -> !line.matches(".*[.]ConfigurationProperty: public static final .*"))
         .as(
             "additions to frozen internal types, and new types with @API(status = INTERNAL)"
                 + " (expected: none). New requests go into an internal interface, and new data"
