@@ -22,8 +22,10 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.RetriableException;
@@ -42,6 +44,16 @@ public record TopicReader(KafkaRequests kafka) {
   /** Sends the request for one topic, and doesn't wait. */
   public KafkaFuture<TopicDescription> request(String topic) {
     return Objects.requireNonNull(request(List.of(topic)).get(topic));
+  }
+
+  /** Sends the request for the topic with an id, and doesn't wait. */
+  public KafkaFuture<TopicDescription> request(Uuid id) {
+    return Objects.requireNonNull(
+        kafka
+            .admin()
+            .describeTopics(TopicCollection.ofTopicIds(List.of(id)))
+            .topicIdValues()
+            .get(id));
   }
 
   private Map<String, KafkaFuture<TopicDescription>> request(List<String> topics) {
