@@ -154,9 +154,8 @@ public final class Configuration {
   }
 
   private static Optional<Found> found(String place, Optional<String> text) {
-    return text.map(set -> SURROUNDING_BLANKS.matcher(set).replaceAll(""))
-        .filter(trimmed -> !trimmed.isEmpty())
-        .map(trimmed -> new Found(place, trimmed));
+    String trimmed = text.isPresent() ? SURROUNDING_BLANKS.matcher(text.get()).replaceAll("") : "";
+    return trimmed.isEmpty() ? Optional.empty() : Optional.of(new Found(place, trimmed));
   }
 
   /** A value and its source. */

@@ -37,10 +37,8 @@ public final class UserFolder {
 
   private static Optional<Path> absolute(String folder) {
     try {
-      return Optional.of(folder)
-          .filter(text -> !text.isEmpty())
-          .map(Path::of)
-          .filter(Path::isAbsolute);
+      Path path = Path.of(folder);
+      return path.isAbsolute() ? Optional.of(path) : Optional.empty();
     } catch (InvalidPathException notInThisLocale) {
       return Optional.empty();
     }

@@ -74,7 +74,8 @@ record SpecAttribute(String name, Method accessor) {
     for (SpecAttribute attribute : of(value)) {
       Object read = attribute.read(value);
       Object normalized = attribute.format().map(format -> normalize(read, format)).orElse(read);
-      normal &= normalized.equals(read);
+      // Most values stay the same object, and the first comparison of a record is slow.
+      normal &= Objects.equals(normalized, read);
       attributes.put(attribute.name, normalized);
     }
     return normal ? value : (T) build(builder, attributes);

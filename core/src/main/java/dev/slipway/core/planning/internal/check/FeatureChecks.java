@@ -21,6 +21,7 @@ import dev.slipway.core.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Checks that the target supports all specified features. Others are refused, never ignored
@@ -77,7 +78,7 @@ public final class FeatureChecks {
   private static List<RequestedFeature> requested(PlanningContext inputs) {
     List<RequestedFeature> requested = new ArrayList<>();
     ClusterSpec spec = inputs.spec();
-    spec.mesh().ifPresent(mesh -> requested.add(new RequestedFeature(Feature.MESH, "mesh", mesh)));
+    add(requested, Feature.MESH, "mesh", spec.mesh());
     add(
         requested,
         Feature.NAMESPACES,
@@ -90,27 +91,14 @@ public final class FeatureChecks {
     addPorts(requested, spec);
     add(requested, Feature.METADATA, "labels", spec.labels(), Map.of());
     add(requested, Feature.METADATA, "annotations", spec.annotations(), Map.of());
-    spec.security()
-        .ifPresent(
-            security ->
-                requested.add(new RequestedFeature(Feature.SECURITY, "security", security)));
-    spec.kafka()
-        .jmx()
-        .ifPresent(
-            jmx -> requested.add(new RequestedFeature(Feature.MONITORING, "kafka.jmx", jmx)));
-    spec.monitoring()
-        .ifPresent(
-            monitoring ->
-                requested.add(new RequestedFeature(Feature.MONITORING, "monitoring", monitoring)));
+    add(requested, Feature.SECURITY, "security", spec.security());
+    add(requested, Feature.MONITORING, "kafka.jmx", spec.kafka().jmx());
+    add(requested, Feature.MONITORING, "monitoring", spec.monitoring());
     spec.kafka()
         .sasl()
         .filter(sasl -> sasl.passwords().isEmpty())
         .ifPresent(sasl -> requested.add(new RequestedFeature(Feature.SASL, "kafka.sasl", sasl)));
-    spec.networkPolicies()
-        .ifPresent(
-            policies ->
-                requested.add(
-                    new RequestedFeature(Feature.NETWORK_POLICIES, "networkPolicies", policies)));
+    add(requested, Feature.NETWORK_POLICIES, "networkPolicies", spec.networkPolicies());
     inputs.nodes().forEach((role, nodes) -> addNodeFeatures(requested, role.program(), nodes));
     if (spec.quorum() instanceof ExistingZooKeeper existing) {
       requested.add(
@@ -147,41 +135,18 @@ public final class FeatureChecks {
   private static void addNodeFeatures(
       List<RequestedFeature> requested, String place, NodeSpec node) {
     if (node instanceof VersionedSpec own) {
-      own.image()
-          .ifPresent(
-              name -> requested.add(new RequestedFeature(Feature.IMAGES, place + ".image", name)));
+      add(requested, Feature.IMAGES, place + ".image", own.image());
     }
     ResourcesSpec resources = node.resources();
-    resources
-        .heap()
-        .ifPresent(
-            heap ->
-                requested.add(new RequestedFeature(Feature.HEAP, place + ".resources.heap", heap)));
-    resources
-        .memory()
-        .ifPresent(
-            memory ->
-                requested.add(
-                    new RequestedFeature(Feature.RESOURCES, place + ".resources.memory", memory)));
-    resources
-        .cpu()
-        .ifPresent(
-            cpu ->
-                requested.add(
-                    new RequestedFeature(Feature.RESOURCES, place + ".resources.cpu", cpu)));
-    resources
-        .memoryRequest()
-        .ifPresent(
-            memory ->
-                requested.add(
-                    new RequestedFeature(
-                        Feature.RESOURCES, place + ".resources.memoryRequest", memory)));
-    resources
-        .cpuLimit()
-        .ifPresent(
-            cpu ->
-                requested.add(
-                    new RequestedFeature(Feature.RESOURCES, place + ".resources.cpuLimit", cpu)));
+    add(requested, Feature.HEAP, place + ".resources.heap", resources.heap());
+    add(requested, Feature.RESOURCES, place + ".resources.memory", resources.memory());
+    add(requested, Feature.RESOURCES, place + ".resources.cpu", resources.cpu());
+    add(
+        requested,
+        Feature.RESOURCES,
+        place + ".resources.memoryRequest",
+        resources.memoryRequest());
+    add(requested, Feature.RESOURCES, place + ".resources.cpuLimit", resources.cpuLimit());
     if (node.storage() instanceof StorageSpec.Persistent) {
       requested.add(new RequestedFeature(Feature.VOLUMES, place + ".storage", node.storage()));
     }
@@ -205,6 +170,13 @@ public final class FeatureChecks {
       Object unspecified) {
     if (!value.equals(unspecified)) {
       requested.add(new RequestedFeature(feature, place, value));
+    }
+  }
+
+  private static void add(
+      List<RequestedFeature> requested, Feature feature, String place, Optional<?> value) {
+    if (value.isPresent()) {
+      requested.add(new RequestedFeature(feature, place, value.get()));
     }
   }
 

@@ -26,13 +26,19 @@ record SaslChecks(PlanningContext inputs, ProblemList problems) {
 
   static void run(PlanningContext inputs, ProblemList problems) {
     SaslChecks checks = new SaslChecks(inputs, problems);
-    inputs.sasl().ifPresent(checks::checkNodes);
-    inputs.sasl().filter(sasl -> !sasl.passwords().isEmpty()).ifPresent(checks::checkPasswords);
-    inputs.sasl().filter(sasl -> inputs.security().isEmpty()).ifPresent(checks::checkClients);
-    inputs
-        .deployed()
-        .map(deployed -> PlanningContext.of(deployed, inputs.facts()))
-        .ifPresent(checks::checkChanges);
+    if (inputs.sasl().isPresent()) {
+      SaslSpec sasl = inputs.sasl().get();
+      checks.checkNodes(sasl);
+      if (!sasl.passwords().isEmpty()) {
+        checks.checkPasswords(sasl);
+      }
+      if (inputs.security().isEmpty()) {
+        checks.checkClients(sasl);
+      }
+    }
+    if (inputs.deployed().isPresent()) {
+      checks.checkChanges(PlanningContext.of(inputs.deployed().get(), inputs.facts()));
+    }
   }
 
   private void reject(String attribute, Object value, String expectation, String fix) {
