@@ -36,6 +36,7 @@ class UserLibrariesTest {
         .as("a shaded jar relocates such constants; use ClassNames for other processes")
         .containsOnly(
             "ClassNames",
+            "ClientPreload",
             "Credentials",
             "Features",
             "InjectionPoint",
