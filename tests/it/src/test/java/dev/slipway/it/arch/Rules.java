@@ -156,6 +156,7 @@ final class Rules {
           BASE + "spring.RunningCluster.OWNED",
           BASE + "core.internal.version.LibraryVersions.IS_CHECKED",
           BASE + "junit5.OtherResolvers.IS_ASKING",
+          BASE + "testkit.internal.ClientPreload.IS_STARTED",
           BASE + "testkit.internal.ClusterUsers.RUNNING",
           BASE + "testkit.internal.RemainingClasses.RUNS",
           BASE + "junit5.internal.sharing.DelayedShutdown.OF_FORMER_SESSIONS",
