@@ -24,7 +24,7 @@
     <bench.runs>5</bench.runs>
     <!-- The maximum heap of the JVM that runs the benchmark. -->
     <bench.heap>2g</bench.heap>
-    <!-- A regular expression for the rows of the benchmarks Size, Start and Suite. -->
+    <!-- A regular expression for the rows of the benchmarks Fixtures, Size and Tests. -->
     <bench.of>.</bench.of>
   </properties>
 
@@ -89,7 +89,12 @@
     </dependency>
     <dependency>
       <groupId>dev.slipway</groupId>
-      <artifactId>slipway-page</artifactId>
+      <artifactId>slipway-connect</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.slipway</groupId>
+      <artifactId>slipway-schema-registry</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -154,9 +159,10 @@
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- Used at run time only. -->
                 <dependency>dev.slipway:slipway-backup</dependency>
+                <dependency>dev.slipway:slipway-connect</dependency>
                 <dependency>dev.slipway:slipway-kafka-server-4.3</dependency>
                 <dependency>dev.slipway:slipway-monitoring</dependency>
-                <dependency>dev.slipway:slipway-page</dependency>
+                <dependency>dev.slipway:slipway-schema-registry</dependency>
                 <dependency>dev.slipway:slipway-spring-boot</dependency>
                 <dependency>dev.slipway:slipway-tls</dependency>
                 <dependency>org.slf4j:slf4j-simple</dependency>
@@ -170,7 +176,7 @@
 
   <profiles>
     <profile>
-      <!-- Runs a benchmark: mvn package -pl tests/benchmarks -am -DskipTests -Dbench=Start -->
+      <!-- Runs a benchmark: mvn package -pl tests/benchmarks -am -DskipTests -Dbench=Tests -->
       <id>bench</id>
       <activation>
         <property>
@@ -179,24 +185,6 @@
       </activation>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>class-path-of-users</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>build-classpath</goal>
-                </goals>
-                <configuration>
-                  <!-- The class path of projects that use slipway-spring-boot, slipway-tls and a client. -->
-                  <includeArtifactIds>slipway-core,slipway-dsl,slipway-embedded,slipway-tls,slipway-page,slipway-verify,slipway-testkit,slipway-junit5,slipway-spring-boot,snakeyaml-engine,bcpkix-jdk18on,bcprov-jdk18on,bcutil-jdk18on,slipway-kafka-server-3.9,slipway-kafka-server-4.3,jackson-core,jackson-annotations,jackson-databind,jackson-datatype-jdk8,jspecify,apiguardian-api,kafka-clients,slf4j-api</includeArtifactIds>
-                  <outputProperty>bench.slipway</outputProperty>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -216,10 +204,6 @@
                     <classpath/>
                     <argument>dev.slipway.bench.${bench}Benchmark</argument>
                     <argument>${bench.runs}</argument>
-                    <!-- Only Size, Start and Suite read the further arguments. -->
-                    <argument>${project.basedir}/fixtures/start</argument>
-                    <argument>${project.build.directory}/start</argument>
-                    <argument>${bench.slipway}</argument>
                     <argument>${bench.of}</argument>
                   </arguments>
                 </configuration>

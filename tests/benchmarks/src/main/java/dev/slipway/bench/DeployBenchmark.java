@@ -164,7 +164,8 @@ public final class DeployBenchmark {
             .exec("cat", "/proc/1/stat")) {
       read.exitCode().join();
     }
-    return ProcessTree.cpuSeconds(stat.toString(StandardCharsets.UTF_8));
+    ProcessStat process = ProcessStat.parse(stat.toString(StandardCharsets.UTF_8));
+    return process.cpuSeconds() + process.cpuSecondsOfChildren();
   }
 
   private void awaitPods() throws IOException, InterruptedException {

@@ -21,9 +21,9 @@ import java.util.stream.IntStream;
 public final class SizeBenchmark {
   private SizeBenchmark() {}
 
-  /** Runs the benchmark. The fifth argument selects {@code deploy} or {@code guard}. */
+  /** Runs the benchmark. The second argument selects {@code deploy} or {@code guard}. */
   public static void main(String[] arguments) throws Exception {
-    Pattern parts = Pattern.compile(arguments.length > 4 ? arguments[4] : ".");
+    Pattern parts = Pattern.compile(arguments.length > 1 ? arguments[1] : ".");
     if (parts.matcher("deploy").find()) {
       deployEachSize();
     }

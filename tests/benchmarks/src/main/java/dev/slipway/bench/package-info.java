@@ -1,4 +1,4 @@
-/** Benchmarks of planning, startup, deployment, restarts, port forwarding and backups. */
+/** Benchmarks of tests, planning, deployment, restarts, port forwarding and backups. */
 @NullMarked
 package dev.slipway.bench;
 
