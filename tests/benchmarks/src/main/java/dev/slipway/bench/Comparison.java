@@ -77,7 +77,7 @@ final class Comparison {
       System.out.printf(
           "%s: %.2f and %.2f s%n", name, baseline.get(run).seconds(), measured.get(run).seconds());
     }
-    table.append(
+    String row =
         String.format(
             Locale.ROOT,
             "| %s | %s | %s | %s | %.1f |\n",
@@ -85,7 +85,9 @@ final class Comparison {
             cell("%.2f", baseline, measured, Run::seconds),
             cell("%.1f", baseline, measured, Run::cpuSeconds),
             cell("%.0f", baseline, measured, Run::mebibytes),
-            median(measured, Run::cpuSecondsAfterwards)));
+            median(measured, Run::cpuSecondsAfterwards));
+    System.out.print(row);
+    table.append(row);
   }
 
   private String cell(
