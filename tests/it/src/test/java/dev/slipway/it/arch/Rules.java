@@ -149,6 +149,7 @@ final class Rules {
           BASE + "embedded.internal.process.WarmJvm.OPEN",
           BASE + "spring.KafkaTestClasses.RUNNING",
           BASE + "spring.SpareCluster.PRESENT",
+          BASE + "spring.NextCluster.HAS_SEEN_FIRST_CLASS",
           BASE + "spring.ClusterBeans.OUTLIVING",
           BASE + "spring.ClusterBeans.HAS_WARNED",
           BASE + "spring.SpringVersions.HAS_WARNED",

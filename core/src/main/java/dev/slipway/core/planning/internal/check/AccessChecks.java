@@ -1,7 +1,6 @@
 package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
-import dev.slipway.core.facts.LoopbackFacts;
 import dev.slipway.core.internal.access.PortAccess;
 import dev.slipway.core.internal.access.Reach;
 import dev.slipway.core.internal.user.SharedPermissions;
@@ -32,10 +31,6 @@ final class AccessChecks {
   }
 
   static void run(PlanningContext inputs, List<ListenerPlan> listeners, ProblemList problems) {
-    if (inputs.facts() instanceof LoopbackFacts && inputs.security().isEmpty()) {
-      // Such a cluster has neither exposed ports nor ACLs of all users.
-      return;
-    }
     AccessChecks checks = new AccessChecks(inputs, listeners, problems);
     List<PortAccess> ports = access(inputs);
     // Other targets listen only on the loopback address.
