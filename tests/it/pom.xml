@@ -511,7 +511,7 @@
             <!-- Kubernetes sets this variable for brokers that advertise the address of their node. -->
             <SLIPWAY_MACHINE>192.0.2.7</SLIPWAY_MACHINE>
           </environmentVariables>
-          <!-- Without it, the sockets of reused clusters are where tests look for them. -->
+          <!-- Without it, the sockets of warm servers are where tests look for them. -->
           <excludedEnvironmentVariables>XDG_RUNTIME_DIR</excludedEnvironmentVariables>
         </configuration>
         <executions>

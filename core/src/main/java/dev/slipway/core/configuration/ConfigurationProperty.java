@@ -74,7 +74,7 @@ public final class ConfigurationProperty<T> {
           "warm-start",
           ValueType.flag(),
           true,
-          "Whether the child JVM of an embedded cluster is kept for the next cluster");
+          "Whether embedded clusters use the warm server, and the child JVMs of earlier clusters");
 
   /** A switch that lets the embedded brokers of fixtures respond early to an idle fetch request. */
   public static final ConfigurationProperty<Boolean> EARLY_FETCH_RESPONSE =

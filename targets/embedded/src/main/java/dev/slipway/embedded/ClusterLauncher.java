@@ -36,6 +36,7 @@ final class ClusterLauncher {
   private final Optional<Consumer<MetadataStores>> beforeBrokers;
   private boolean startsBrokers = true;
   private Optional<WarningLog> warnings = Optional.empty();
+  private Optional<WarmServerUse> warm = Optional.empty();
 
   ClusterLauncher(ClusterSpec spec, EmbeddedOptions options) {
     this(spec, options, Optional.empty());
@@ -56,13 +57,19 @@ final class ClusterLauncher {
     return this;
   }
 
+  /** Uses the warm server, if it can host the cluster or has to keep its address. */
+  ClusterLauncher using(WarmServerUse server) {
+    warm = Optional.of(server);
+    return this;
+  }
+
   /** Starts only the ZooKeeper servers and the controllers. */
   EmbeddedDeployment runWithoutBrokers() {
     startsBrokers = false;
-    return run().deployment();
+    return run();
   }
 
-  LaunchResult run() {
+  EmbeddedDeployment run() {
     LimitChecks.require(spec, "embedded");
     if (spec.security().isPresent() && !options.ignored().contains(Feature.SECURITY)) {
       // Fails before anything is started if an artifact is missing.
@@ -83,7 +90,7 @@ final class ClusterLauncher {
     PortReservations ports = PortReservations.open();
     try {
       ClusterPorts wanted = new ClusterPorts(spec, ports);
-      List<Integer> chosen = wanted.choose();
+      List<Integer> chosen = wanted.choose(warm.map(WarmServerUse::address).orElse(List.of()));
       // This comes before any folder is created, so that a specification that can't be planned
       // leaves no files.
       ClusterPlan draft =
@@ -92,22 +99,31 @@ final class ClusterLauncher {
       WindowsChecks.requireSupported(draft);
       warnings.ifPresent(log -> log.log(draft));
       ServerRuntime servers = phases.measure("unpack", () -> awaitUnpacking(unpacking));
+      warm.ifPresent(use -> phases.measure("find server", () -> use.join(draft, servers)));
       ClusterDirectory folder = reserve(wanted);
       try {
-        folder.letNativeLibrariesLoad(
-            List.of(UserTempFolder.ofThisUser(), servers.bundle().tempFolderBeside()));
+        servers.letNativeLibrariesLoad(folder);
         ClusterData data = ClusterData.of(spec, folder);
 
         ClusterPlan plan = planner.plan(folder.path(), chosen);
         data.claim();
         LOG.info("Starting {} in {}", plan, folder.path());
-        LaunchResult launched =
+        warm.ifPresent(use -> use.open(folder, chosen));
+        EmbeddedDeployment launched =
             deploy(
-                new StartupSteps(plan, options, servers, folder, data, ports, phases, limit),
-                chosen);
-        launched
-            .deployment()
-            .allowUpdates(planner.facts(folder.path(), chosen), options.limit(), data);
+                new StartupSteps(
+                    plan,
+                    options,
+                    servers,
+                    folder,
+                    data,
+                    ports,
+                    warm.flatMap(WarmServerUse::client),
+                    phases,
+                    limit));
+        launched.allowUpdates(
+            () -> planner.facts(folder.path(), chosen), options.limit(), () -> data);
+        warm.ifPresent(use -> use.remember(launched, chosen));
         // The archive is created after the start, since it would slow the start down.
         servers
             .archive()
@@ -132,9 +148,10 @@ final class ClusterLauncher {
     }
   }
 
+  /** Creates a folder. That of the warm server is in one that the server keeps from deletion. */
   private ClusterDirectory createTemporaryFolder() {
-    return options.reuse().isPresent()
-        ? ClusterDirectory.temporary(spec.name(), UserTempFolder.ofThisUser().reused())
+    return warm.flatMap(WarmServerUse::host).isPresent()
+        ? ClusterDirectory.temporary(spec.name(), UserTempFolder.ofThisUser().warm())
         : ClusterDirectory.temporary(spec.name());
   }
 
@@ -158,11 +175,10 @@ final class ClusterLauncher {
   }
 
   /** Runs the steps of a start, in order. */
-  private LaunchResult deploy(StartupSteps steps, List<Integer> chosen) {
+  private EmbeddedDeployment deploy(StartupSteps steps) {
     try {
       steps.openProxies();
-      steps.launchJvms();
-      steps.reservePortsForReuse(chosen);
+      steps.launchJvms(warm.flatMap(WarmServerUse::host));
       beforeBrokers.ifPresent(steps::changeZnodes);
       if (startsBrokers) {
         steps.startAllNodes();
@@ -176,7 +192,7 @@ final class ClusterLauncher {
       } else {
         steps.startQuorums();
       }
-      return steps.result(chosen);
+      return steps.deployment();
     } catch (RuntimeException e) {
       steps.abort();
       throw e;

@@ -1,49 +1,63 @@
 package dev.slipway.embedded;
 
-import dev.slipway.core.plan.Endpoint;
-import dev.slipway.core.problem.NotReadyException;
-import dev.slipway.core.target.BrokerNetwork;
+import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import dev.slipway.embedded.internal.network.ClusterProxies;
+import dev.slipway.embedded.internal.port.PortReservations;
+import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
+import dev.slipway.embedded.internal.process.WarmServerClient;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** The folder and processes of a cluster, and how they are released when its deployment ends. */
-interface ClusterRuntime {
+/**
+ * The folder, ports and processes of a cluster, which are released when its deployment ends.
+ *
+ * @param server the connection to the warm server, if that hosts the nodes or keeps their address
+ * @param isReused whether the server keeps the address for the next run
+ */
+record ClusterRuntime(
+    ClusterDirectory run,
+    PortReservations ports,
+    Set<NodeProcessSupervisor> hosts,
+    ClusterProxies proxies,
+    Optional<WarmServerClient> server,
+    boolean isReused) {
   /** Returns the folder of configuration, logs and data. */
-  Path folder();
-
-  /** Checks whether the data outlives the cluster, so that nodes have to be stopped gracefully. */
-  boolean isKept();
-
-  /** Checks whether the cluster may end with this JVM without being closed. */
-  boolean endsWithProcess();
-
-  /** Checks whether other JVMs may use the cluster too. */
-  boolean isReused();
-
-  /**
-   * Reserves the cluster for this JVM, so that no other JVM can use it.
-   *
-   * @throws NotReadyException if another JVM is using it
-   */
-  void claim();
-
-  /** Ends the cluster, or disconnects from it if other JVMs may use it. */
-  void close();
-
-  /** Ends the cluster even if other JVMs are using it. */
-  void delete();
-
-  /** Ends the cluster, keeps its folder, and returns the path of the folder. */
-  Path keep();
-
-  /** Returns the proxy of a broker; empty if clients connect directly. */
-  default Optional<BrokerNetwork> network(int broker) {
-    return Optional.empty();
+  Path folder() {
+    return run.path();
   }
 
-  /** Returns the addresses that the brokers advertise to containers, if any. */
-  default List<Endpoint> containerAddresses() {
-    return List.of();
+  /** Checks whether the data outlives the cluster, so that nodes have to be stopped gracefully. */
+  boolean isKept() {
+    return !run.isTemporary();
+  }
+
+  /** Gives up the address of a reused cluster, so that no cluster waits there. */
+  void forgetAddress() {
+    server.filter(its -> isReused).ifPresent(WarmServerClient::forget);
+  }
+
+  /** Ends the cluster. */
+  void close() {
+    hosts.forEach(NodeProcessSupervisor::release);
+    proxies.close();
+    run.close();
+    releasePorts();
+  }
+
+  /** Ends the cluster, keeps its folder, and returns the path of the folder. */
+  Path keep() {
+    hosts.forEach(NodeProcessSupervisor::close);
+    proxies.close();
+    try {
+      return run.keep();
+    } finally {
+      releasePorts();
+    }
+  }
+
+  private void releasePorts() {
+    ports.close();
+    server.ifPresent(WarmServerClient::leave);
   }
 }

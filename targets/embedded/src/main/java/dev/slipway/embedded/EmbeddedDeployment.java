@@ -14,7 +14,6 @@ import dev.slipway.core.plan.NodeRole;
 import dev.slipway.core.probe.TimeLimit;
 import dev.slipway.core.probe.VerificationReport;
 import dev.slipway.core.probe.Verifier;
-import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.core.security.ClientLogin;
 import dev.slipway.core.target.BrokerNetwork;
 import dev.slipway.core.target.ClusterPage;
@@ -61,7 +60,8 @@ public final class EmbeddedDeployment implements Deployment {
   private boolean closed;
   private final Object renewal = new Object();
   private final LazyPage page = new LazyPage();
-  private volatile Optional<UpdatableCluster> entities = Optional.empty();
+  private Optional<Supplier<UpdatableCluster>> updates = Optional.empty();
+  private Optional<UpdatableCluster> entities = Optional.empty();
   private volatile Optional<VerificationReport> lastVerification = Optional.empty();
 
   EmbeddedDeployment(
@@ -114,13 +114,15 @@ public final class EmbeddedDeployment implements Deployment {
     return outOfMemoryListeners;
   }
 
-  /** Returns the access for updates; empty if another JVM has started the cluster. */
-  Optional<UpdatableCluster> entities() {
+  /** Returns the access for updates; empty until the cluster has started. */
+  synchronized Optional<UpdatableCluster> entities() {
+    entities = entities.or(() -> updates.map(Supplier::get));
     return entities;
   }
 
-  void allowUpdates(TargetFacts facts, Timeout limit, ClusterData data) {
-    entities = Optional.of(new EmbeddedEntities(this, facts, limit, data));
+  synchronized void allowUpdates(
+      Supplier<TargetFacts> facts, Timeout limit, Supplier<ClusterData> data) {
+    updates = Optional.of(() -> new EmbeddedEntities(this, facts.get(), limit, data.get()));
   }
 
   synchronized void setPlan(ClusterPlan updated) {
@@ -166,7 +168,7 @@ public final class EmbeddedDeployment implements Deployment {
 
   @Override
   public Map<String, Object> clientSettings() {
-    // The plan of a reused cluster is made only if credentials are needed.
+    // The plan of a cluster that has waited is made only if credentials are needed.
     return "PLAINTEXT".equals(client.get("security.protocol"))
         ? new TreeMap<>(client)
         : access().settings(ClientLogin.ofAdmin(plan(), plan().listeners()));
@@ -230,7 +232,10 @@ public final class EmbeddedDeployment implements Deployment {
 
   @Override
   public BrokerNetwork network(int broker) {
-    return runtime.network(broker(broker).id()).orElseGet(() -> Deployment.super.network(broker));
+    return runtime
+        .proxies()
+        .of(broker(broker).id())
+        .orElseGet(() -> Deployment.super.network(broker));
   }
 
   /**
@@ -253,13 +258,13 @@ public final class EmbeddedDeployment implements Deployment {
   }
 
   private Stream<Endpoint> containerAddresses() {
-    if (runtime.containerAddresses().isEmpty()) {
+    if (runtime.proxies().ofContainers().isEmpty()) {
       throw new IllegalStateException(
           "Cluster '"
               + plan().name()
               + "' has no listener for containers.\n  fix: deploy the cluster on a target with reachableFromContainers(...)");
     }
-    return runtime.containerAddresses().stream();
+    return runtime.proxies().ofContainers().stream();
   }
 
   /** Returns the phases of the start with their durations, in order. */
@@ -330,8 +335,8 @@ public final class EmbeddedDeployment implements Deployment {
 
   /**
    * Ends the cluster. With a temporary folder its processes are killed, which takes milliseconds.
-   * With a folder of the user's the nodes are stopped gracefully before. A {@linkplain
-   * EmbeddedTarget#reused() reused} cluster keeps running for other deployments.
+   * With a folder of the user's the nodes are stopped gracefully before. The address of a
+   * {@linkplain EmbeddedTarget#reused() reused} cluster stays for the next deployment.
    */
   @Override
   public void close() {
@@ -342,14 +347,12 @@ public final class EmbeddedDeployment implements Deployment {
     }
   }
 
-  /**
-   * Ends the cluster as {@link #close()} does. A reused cluster ends too, even if other deployments
-   * use it.
-   */
+  /** Ends the cluster as {@link #close()} does. A reused cluster also gives up its address. */
   @Override
   public void delete() {
     if (end()) {
-      runtime.delete();
+      runtime.forgetAddress();
+      runtime.close();
       nodes.values().forEach(EmbeddedNode::markStopped);
       LOG.info("Stopped cluster '{}'", name);
     }
@@ -359,20 +362,16 @@ public final class EmbeddedDeployment implements Deployment {
    * Ends the cluster gracefully and keeps its folder. A folder of the user's stays in its place. A
    * temporary folder is moved into {@code slipway-<user id>-kept} of the machine's temporary
    * folder.
-   *
-   * @throws NotReadyException if the cluster is {@linkplain EmbeddedTarget#reused() reused}, and
-   *     other deployments are using it; then nothing is changed
    */
   @Override
   public String closeAndKeep() {
-    if (!isClosed()) {
-      runtime.claim();
-    }
+
     if (!end()) {
       return "nothing was kept: the deployment was already closed";
     }
     stopGracefully();
     writeSpecIfMissing();
+    runtime.forgetAddress();
     Path kept = runtime.keep();
     nodes.values().forEach(EmbeddedNode::markStopped);
     LOG.info("Stopped cluster '{}'. Its logs and data are kept in {}", name, kept);
@@ -381,12 +380,12 @@ public final class EmbeddedDeployment implements Deployment {
 
   /**
    * Checks whether the cluster may end with this JVM, without a call of {@link #close()}. This is
-   * the case with a temporary folder, and for a reused cluster. With a folder of the user's the
-   * nodes have to be stopped gracefully.
+   * the case with a temporary folder. With a folder of the user's the nodes have to be stopped
+   * gracefully.
    */
   @Override
   public boolean endsWithProcess() {
-    return runtime.endsWithProcess();
+    return !runtime.isKept();
   }
 
   @Override

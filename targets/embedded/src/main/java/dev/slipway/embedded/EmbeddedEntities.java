@@ -132,7 +132,7 @@ final class EmbeddedEntities implements UpdatableCluster {
 
     @Override
     public Optional<UpdatableCluster> of(Deployment deployment) {
-      return deployment instanceof EmbeddedDeployment embedded && !embedded.isReused()
+      return deployment instanceof EmbeddedDeployment embedded
           ? embedded.entities()
           : Optional.empty();
     }

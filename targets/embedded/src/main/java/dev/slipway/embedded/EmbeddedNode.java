@@ -239,7 +239,7 @@ public final class EmbeddedNode implements ClusterNode {
                           .orElseThrow())
                   : "";
         };
-    boolean hasOwnProcess = !host.isReused() && host.nodes().size() == 1;
+    boolean hasOwnProcess = host.nodes().size() == 1;
     return new ClusterStatus.NodeStatus(
         this, now, problem, hasOwnProcess, hasOwnProcess && !OperatingSystem.isWindows());
   }
@@ -279,14 +279,6 @@ public final class EmbeddedNode implements ClusterNode {
   }
 
   private void requireOwnProcess(String verb) {
-    if (host.isReused()) {
-      throw new IllegalStateException(
-          "Can't "
-              + verb
-              + " "
-              + name()
-              + ", because its cluster is reused by other runs.\n  fix: use a target with oneProcessPerNode() instead of reused()");
-    }
     int others = host.nodes().size() - 1;
     if (others > 0) {
       throw new IllegalStateException(

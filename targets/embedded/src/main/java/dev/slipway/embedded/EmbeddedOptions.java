@@ -21,8 +21,7 @@ import java.util.function.Consumer;
 /**
  * The options of an embedded target, all set by the user.
  *
- * @param reuse how long a cluster waits for the next deployment that reuses it; empty if the
- *     cluster ends with its deployment
+ * @param reuse how long the address of a cluster is kept for the next deployment; empty if it is not
  */
 record EmbeddedOptions(
     boolean processPerNode,
@@ -66,7 +65,7 @@ record EmbeddedOptions(
     return new IllegalArgumentException(
         "reused() can't be combined with "
             + option
-            + ", since other runs use the cluster.\n  fix: remove reused()");
+            + ", since the warm server has the cluster.\n  fix: remove reused()");
   }
 
   /** Returns the defaults. */

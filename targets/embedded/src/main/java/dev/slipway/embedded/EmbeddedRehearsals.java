@@ -76,8 +76,7 @@ public final class EmbeddedRehearsals implements Rehearsal.Runner {
                     phase == Phase.CONTROLLERS
                         ? Optional.of(stores -> stores.restore(copy))
                         : Optional.empty())
-                .run()
-                .deployment()) {
+                .run()) {
           after = cluster.metadata(options.limit().atPresentLoad()).awaitPhase();
           durations.put(phase, time.elapsed());
         }

@@ -3,7 +3,6 @@ package dev.slipway.embedded;
 import dev.slipway.core.configuration.Configuration;
 import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.facts.Feature;
-import dev.slipway.core.facts.ListenerNeeds;
 import dev.slipway.core.internal.time.Timeout;
 import dev.slipway.core.internal.version.LibraryVersions;
 import dev.slipway.core.internal.warning.WarningLog;
@@ -55,7 +54,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A target is an immutable value that can be shared; each option returns another target.
  * Processes and temporary files are removed when a deployment is closed, when this JVM ends, and
- * when it is killed. The exception is a cluster that later runs reuse: {@link #reused()}.
+ * when it is killed. The exception is the warm server of {@link #reused()}.
  *
  * <p>Cost: the server jars, about 48 MB, are unpacked once per machine into the user's cache
  * folder. A process of the lowest priority then creates a class-data archive of 70 MB beside them,
@@ -380,19 +379,19 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * <p>Clusters are of the same kind if they have the same version of Kafka, the same memory and
    * the same settings of ZooKeeper. At most two JVMs wait, and they end with their parent. A JVM
    * also ends if a node has failed in it, or if more than a quarter of its heap stays in use. A
-   * cluster always has a JVM of its own with {@link #oneProcessPerNode()}, {@link #dataIn}, {@link
-   * #reused()} or {@link #plugins}, and if it is secured and has ZooKeeper.
+   * cluster always has a JVM of its own with {@link #oneProcessPerNode()}, {@link #dataIn} or {@link #plugins}, and if it is secured and has ZooKeeper.
    *
-   * <p>The clusters of the JUnit and Spring fixtures also share a child JVM while they run. It
-   * hosts up to 48 nodes, with a heap of at most 2 GiB. Such a cluster has its own JVM if it has
-   * TLS, SASL, a specified heap or a fixed target, or with {@code slipway.warm-start=false}.
+   * <p>The clusters of the JUnit and Spring fixtures run in the warm server, which outlives their
+   * run. Those that it can't host share a child JVM, which hosts up to 48 nodes, with a heap of at
+   * most 2 GiB. A cluster of a fixture has its own JVM if it has TLS, SASL, a specified heap or a
+   * fixed target, or with {@code slipway.warm-start=false}.
    */
   @CheckReturnValue
   public EmbeddedTarget withoutWarmStart() {
     return with(draft -> draft.startsWarm = false);
   }
 
-  /** Lets clusters run in one child JVM at the same time, as those of a test suite do. */
+  /** Lets clusters run in one JVM at the same time, as those of fixtures do. */
   EmbeddedTarget sharingJvm() {
     return with(draft -> draft.sharesJvm = true);
   }
@@ -437,29 +436,22 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   /**
-   * Reuses a running cluster of equal specification that an earlier JVM of this user has launched
-   * with this option. If there is none, or it is not intact, the deployment launches one that later
-   * runs can reuse. If unspecified, each deployment has a cluster of its own, which ends with it.
+   * Keeps the address of a cluster for the next deployment of an equal specification, also in a
+   * later JVM of this user. Each deployment gets a new cluster there. The warm server, a JVM that
+   * outlives this one, has that cluster ready. If unspecified, each deployment has new ports, and
+   * leaves no process.
    *
-   * <p>Deployments of the same specification at the same time share the cluster. When the last of
-   * them has been closed, or its JVM has ended in any way, their topics, consumer groups and open
-   * transactions are removed. If they have changed anything else, such as settings, quotas or a
-   * node that they stopped, the cluster ends, and the next deployment launches a new one.
+   * <p>A deployment gets other ports while another one has the address. A cluster that {@linkplain
+   * #withoutWarmStart() needs its own JVM} keeps its address, but is not ready ahead.
    *
    * <p>A cluster is not reused if its specification names ports, since no other cluster could use
    * these meanwhile. On a platform without Unix domain sockets no cluster is reused.
    *
-   * <p>The topic {@code __consumer_offsets} stays between runs. The cluster ends if its files are
-   * deleted, and when the user logs out if {@code XDG_RUNTIME_DIR} is set.
+   * <p>The address is given up when it has been unused for the given time, when a node in the
+   * server has failed, when the machine has less than 5 % of its memory left, or when {@link Reuse}
+   * stops the server.
    *
-   * <p>Cost: the cluster takes the memory of an embedded cluster, and a tenth of a processor. It
-   * ends when it has been unused for the given time, when the machine has less than 5 % of its
-   * memory left, or when {@link Reuse} stops it. Only processes of this user can reach its control
-   * socket. Its brokers can be reached by all users of this machine, as those of any embedded
-   * cluster.
-   *
-   * @param idleTimeout how long the cluster waits for the next deployment; the value of the
-   *     deployment that launched it counts
+   * @param idleTimeout how long the address is kept for the next deployment
    * @throws IllegalArgumentException if it is not positive, or this target keeps data in a folder
    *     or has a process for each node
    */
@@ -542,10 +534,9 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   private EmbeddedDeployment launch(ClusterSpec spec) {
-    boolean isReused = options.reuse().isPresent() && ListenerNeeds.of(spec).namedPorts().isEmpty();
-    return isReused
-        ? new ReusedClusterLauncher(spec, options, warningLog()).run()
-        : new ClusterLauncher(spec, options).logWarningsTo(warningLog()).run().deployment();
+    return WarmStart.asksServer(spec, options)
+        ? new WarmClusterLauncher(spec, options, warningLog()).run()
+        : new ClusterLauncher(spec, options).logWarningsTo(warningLog()).run();
   }
 
   private static WarningLog warningLog() {

@@ -163,8 +163,7 @@ record FolderMigration(KraftMigration migration, EmbeddedOptions options, DataFo
             removesControllers(stage)
                 ? Optional.of(MetadataStores::returnToZooKeeper)
                 : Optional.empty())
-        .run()
-        .deployment();
+        .run();
   }
 
   private static boolean removesControllers(ClusterSpec stage) {

@@ -6,6 +6,7 @@ import dev.slipway.core.model.DataSize;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
@@ -23,6 +24,10 @@ final class JvmMemory {
   // The limits of a JVM for several clusters. One cluster may need half of each.
   private static final long MAX_SHARED_HEAP_BYTES = DataSize.mebibytes(2_048).bytes();
   private static final long MAX_SHARED_DIRECT_BYTES = DataSize.mebibytes(8_192).bytes();
+
+  private static final long OF_A_HOSTED_NODE = DataSize.mebibytes(12).bytes();
+  private static final List<String> SHARED_COLLECTOR =
+      List.of("-XX:MaxNewSize=48m", "-XX:MinHeapFreeRatio=30");
 
   private final EmbeddedOptions options;
   private final ClusterPlan plan;
@@ -75,6 +80,24 @@ final class JvmMemory {
         && 2 * ownDirect(all) <= MAX_SHARED_DIRECT_BYTES;
   }
 
+  /** Returns the bytes of heap that the cluster may need in a JVM for several clusters. */
+  long sharedHeapNeeded() {
+    return plan.nodes().size() * OF_A_HOSTED_NODE + plan.brokers().size() * buffers.heap();
+  }
+
+  /** Returns the {@code -Xmx} of the warm server. */
+  static String serverHeap() {
+    return Long.toString(affordable(MAX_SHARED_HEAP_BYTES));
+  }
+
+  /** Returns the other memory options of the warm server. */
+  static List<String> serverOptions() {
+    List<String> all = new ArrayList<>(SHARED_COLLECTOR);
+    all.add("-Xms" + INITIAL_HEAP_BYTES);
+    all.add("-XX:MaxDirectMemorySize=" + MAX_SHARED_DIRECT_BYTES);
+    return all;
+  }
+
   /** Returns the maximum heap size in bytes, as in {@code -Xmx}. */
   String heap(List<NodeRole> hosted) {
     return Long.toString(
@@ -115,7 +138,7 @@ final class JvmMemory {
    * Returns the JVM options with which a shared heap grows only by the data that its clusters keep.
    */
   List<String> collectorOptions() {
-    return isShared() ? List.of("-XX:MaxNewSize=48m", "-XX:MinHeapFreeRatio=30") : List.of();
+    return isShared() ? SHARED_COLLECTOR : List.of();
   }
 
   /** Returns the JVM option for the maximum of direct memory. */

@@ -4,6 +4,9 @@ import dev.slipway.core.configuration.ConfigurationProperty;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.bundle.ServerCatalog;
+import dev.slipway.embedded.internal.bundle.ServerVersions;
+import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import dev.slipway.embedded.internal.folder.UserTempFolder;
 import dev.slipway.embedded.internal.process.ClassDataArchive;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,17 +28,29 @@ record ServerRuntime(
         options.archive().uses() ? Optional.of(ClassDataArchive.of(bundle)) : Optional.empty();
     List<String> jvmOptions =
         new ArrayList<>(archive.map(ClassDataArchive::jvmOptions).orElse(List.of()));
-    if (!options.adaptsToWindows()) {
-      jvmOptions.add("-D" + ConfigurationProperty.WINDOWS_ADAPTATION + "=false");
-    }
-    if (options.respondsEarly() && (options.servers().isEmpty() || isBundled(bundle, spec))) {
-      jvmOptions.add("-D" + ConfigurationProperty.EARLY_FETCH_RESPONSE + "=true");
-    }
+    jvmOptions.addAll(switches(spec, options, bundle.versions()));
     return new ServerRuntime(bundle, archive, List.copyOf(jvmOptions));
   }
 
+  /** Returns the JVM options that change the behaviour of the servers. */
+  static List<String> switches(ClusterSpec spec, EmbeddedOptions options, ServerVersions versions) {
+    List<String> jvmOptions = new ArrayList<>();
+    if (!options.adaptsToWindows()) {
+      jvmOptions.add("-D" + ConfigurationProperty.WINDOWS_ADAPTATION + "=false");
+    }
+    if (options.respondsEarly() && (options.servers().isEmpty() || isBundled(versions, spec))) {
+      jvmOptions.add("-D" + ConfigurationProperty.EARLY_FETCH_RESPONSE + "=true");
+    }
+    return jvmOptions;
+  }
+
+  /** Makes sure that a JVM with this working folder can load the native libraries. */
+  void letNativeLibrariesLoad(ClusterDirectory folder) {
+    folder.letNativeLibrariesLoad(List.of(UserTempFolder.ofThisUser(), bundle.tempFolderBeside()));
+  }
+
   /** Checks whether the servers are those of an artifact, and not those of a folder. */
-  private static boolean isBundled(ServerBundle bundle, ClusterSpec spec) {
-    return bundle.versions().equals(ServerCatalog.of(List.of()).versions(spec.kafka().version()));
+  private static boolean isBundled(ServerVersions versions, ClusterSpec spec) {
+    return versions.equals(ServerCatalog.of(List.of()).versions(spec.kafka().version()));
   }
 }

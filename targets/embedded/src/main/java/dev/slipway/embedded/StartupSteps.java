@@ -13,11 +13,12 @@ import dev.slipway.embedded.internal.process.NodeDescriptor;
 import dev.slipway.embedded.internal.process.NodeFailureLog;
 import dev.slipway.embedded.internal.process.NodeProcess;
 import dev.slipway.embedded.internal.process.NodeProcessSupervisor;
+import dev.slipway.embedded.internal.process.WarmServerClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -32,7 +33,7 @@ final class StartupSteps {
   private final NodeFailureLog failures = new NodeFailureLog();
   private final NodeProcesses hosts;
   private final Map<String, EmbeddedNode> nodes;
-  private final ExclusiveRuntime runtime;
+  private final ClusterRuntime runtime;
   private final EmbeddedDeployment deployment;
 
   /** Creates the steps without starting a process. */
@@ -43,6 +44,7 @@ final class StartupSteps {
       ClusterDirectory folder,
       ClusterData data,
       PortReservations ports,
+      Optional<WarmServerClient> server,
       StartupTimings phases,
       Deadline deadline) {
     this.plan = plan;
@@ -50,9 +52,16 @@ final class StartupSteps {
     this.data = data;
     this.phases = phases;
     this.deadline = deadline;
-    this.hosts = createHosts(servers, folder);
+    this.hosts = new NodeProcesses(plan, options, servers, folder, failures);
     this.nodes = createNodes(data.files());
-    this.runtime = new ExclusiveRuntime(folder, ports, hosts.all(), proxies);
+    this.runtime =
+        new ClusterRuntime(
+            folder,
+            ports,
+            hosts.all(),
+            proxies,
+            server,
+            server.isPresent() && options.reuse().isPresent());
     this.deployment = new EmbeddedDeployment(plan, runtime, nodes, failures, phases);
   }
 
@@ -72,24 +81,23 @@ final class StartupSteps {
     }
   }
 
-  /** Starts the child JVMs, and writes the configuration of the nodes while the JVMs boot. */
-  void launchJvms() {
+  /**
+   * Starts the child JVMs, and writes the configuration of the nodes while the JVMs boot.
+   *
+   * @param host the warm server, if it hosts the nodes instead
+   */
+  void launchJvms(Optional<WarmServerClient> host) {
     phases.measure(
         "launch",
         () -> {
-          WarmStart.staticSettings(plan, options).ifPresent(hosts::startWarm);
+          host.ifPresentOrElse(
+              hosts::startIn,
+              () -> WarmStart.staticSettings(plan, options).ifPresent(hosts::startWarm));
           nodes.values().forEach(node -> node.host().ensureRunning());
           data.files().access(plan.name(), files -> files.write(plan, proxies::settings));
           WindowsChecks.requireAdapted(
               plan, nodes.values().iterator().next().host().ensureRunning(), deadline);
         });
-  }
-
-  /** Makes the JVM of a reused cluster reserve its ports, since it outlives this JVM. */
-  void reservePortsForReuse(List<Integer> ports) {
-    if (options.reuse().isPresent()) {
-      hosts.requestEach(process -> process.hold(ports), deadline);
-    }
   }
 
   /** Starts the ZooKeeper servers, and changes their znodes. */
@@ -134,14 +142,15 @@ final class StartupSteps {
     data.prepareForProducers(hosts, deadline);
   }
 
-  LaunchResult result(List<Integer> ports) {
-    return new LaunchResult(deployment, runtime, ports);
+  EmbeddedDeployment deployment() {
+    return deployment;
   }
 
   /** Ends the processes of a failed start, and removes its files. */
   void abort() {
     hosts.all().forEach(NodeProcessSupervisor::close);
     data.deleteFailedStart();
+    runtime.forgetAddress();
     deployment.abandon();
   }
 
@@ -149,22 +158,6 @@ final class StartupSteps {
     Map<String, EmbeddedNode> selected = new LinkedHashMap<>(nodes);
     selected.values().removeIf(node -> !roles.test(node.role()));
     return new NodeStarter(plan, selected, failures, deadline);
-  }
-
-  private NodeProcesses createHosts(ServerRuntime servers, ClusterDirectory folder) {
-    Map<String, NodeRole> roles = new LinkedHashMap<>();
-    plan.workloads()
-        .forEach(
-            workload -> workload.nodes().forEach(node -> roles.put(node.name(), workload.role())));
-    return new NodeProcesses(
-        plan.name(),
-        options.processPerNode(),
-        roles,
-        new JvmMemory(options, plan),
-        servers.bundle().with(options.plugins()),
-        servers.jvmOptions(),
-        folder,
-        failures);
   }
 
   private Map<String, EmbeddedNode> createNodes(DataFolder files) {

@@ -1,5 +1,7 @@
 package dev.slipway.embedded;
 
+import dev.slipway.core.facts.ListenerNeeds;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.ListenerSecurity;
 import dev.slipway.core.plan.PlannedSetting;
@@ -8,9 +10,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The conditions under which clusters can follow each other in one child JVM. */
+/** The conditions under which clusters can use the same child JVM, or the warm server. */
 final class WarmStart {
+  /** The settings that name files, or whose values come from files and the environment. */
+  private static final String OF_THE_ENVIRONMENT =
+      "config\\.providers.*|.*\\.(dirs?|file|location|path|url)";
+
   private WarmStart() {}
+
+  /**
+   * Checks whether the warm server is asked for the cluster. Named ports must be free as soon as
+   * their run has ended, so such a cluster ends with its own JVM.
+   */
+  static boolean asksServer(ClusterSpec spec, EmbeddedOptions options) {
+    return (options.reuse().isPresent()
+            || (options.sharesJvm()
+                && options.startsWarm()
+                && !options.processPerNode()
+                && options.plugins().isEmpty()))
+        && ListenerNeeds.of(spec).namedPorts().isEmpty();
+  }
+
+  /** Checks whether the warm server can host the nodes, if it has the memory. */
+  static boolean fitsServer(ClusterPlan plan, EmbeddedOptions options) {
+    return new JvmMemory(options, plan).isShared()
+        && staticSettings(plan, options).filter(Map::isEmpty).isPresent()
+        && plan.nodes().stream()
+            .flatMap(node -> node.config().settings().stream())
+            .filter(setting -> setting.origin() == PlannedSetting.Origin.USER)
+            .noneMatch(setting -> setting.key().matches(OF_THE_ENVIRONMENT));
+  }
 
   /**
    * Returns the settings that clusters must have in common, since ZooKeeper keeps them in static
@@ -21,7 +50,7 @@ final class WarmStart {
         !options.startsWarm()
             || options.processPerNode()
             || options.data().isPresent()
-            || options.reuse().isPresent()
+
             // With a comma, the path of the data is relative to the working folder.
             || plan.nodes().get(0).folder().contains(",")
             // Plug-ins may have any static state, and ZooKeeper keeps its first trust store.
@@ -42,7 +71,7 @@ final class WarmStart {
    * cluster.
    */
   static boolean allowsOtherClusters(ClusterPlan plan, EmbeddedOptions options) {
-    return options.sharesJvm()
+    return (options.sharesJvm() || options.reuse().isPresent())
         && staticSettings(plan, options).isPresent()
         && SecurityPlan.of(plan).isEmpty()
         && plan.listeners().stream()

@@ -30,9 +30,9 @@ class ReusedClusterTest {
     Path file = Path.of("target", "cluster.txt");
     assertEquals(LAST, Files.exists(file));
     if (LAST) {
-      assertEquals(Files.readString(file), kafka.folder().toString());
+      assertEquals(Files.readString(file), kafka.bootstrapServers());
     }
-    Files.writeString(file, kafka.folder().toString());
+    Files.writeString(file, kafka.bootstrapServers());
 
     assertFalse(admin.listTopics().names().get().contains("made-by-the-last-run"));
     assertEquals(0, producer.send(new ProducerRecord<>("orders", "tea")).get().offset());

@@ -45,7 +45,7 @@ class ConsumersTest {
         .contains("in com.example.VersionTest", "in com.example.VersionIT");
   }
 
-  /** Tests that a second run finds the cluster of the first. It ends the cluster. */
+  /** Tests that a second run gets the address of the first. It ends the cluster. */
   @Test
   @Tag("thorough")
   void reusesCluster() throws Exception {

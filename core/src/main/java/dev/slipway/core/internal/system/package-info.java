@@ -1,7 +1,7 @@
-/** The differences between operating systems. */
+/** The differences between operating systems and machines. */
 @API(
     status = API.Status.INTERNAL,
-    consumers = {"dev.slipway.embedded.*", "dev.slipway.node.*"})
+    consumers = {"dev.slipway.embedded.*", "dev.slipway.junit5.*", "dev.slipway.node.*"})
 @NullMarked
 package dev.slipway.core.internal.system;
 

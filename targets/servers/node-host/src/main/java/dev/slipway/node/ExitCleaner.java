@@ -49,13 +49,7 @@ final class ExitCleaner {
     OwnedFiles files = new OwnedFiles();
     for (String line :
         new String(System.in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
-      List<String> fields = Line.fields(line);
-      Path path = Path.of(fields.get(1));
-      if (fields.get(0).equals("own")) {
-        files.add(path);
-      } else {
-        files.addIfEmpty(path);
-      }
+      files.add(Line.fields(line));
     }
     files.delete();
   }

@@ -1,5 +1,7 @@
 package dev.slipway.node;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 import dev.slipway.node.internal.line.EventWriter;
 import dev.slipway.node.internal.line.FailureBroadcaster;
 import java.util.Collection;
@@ -19,25 +21,24 @@ final class HostedClusters {
   private final HostReset reset = new HostReset();
 
   /**
-   * The nodes of one cluster by their names, the receivers of their failures, and their reserved
-   * ports.
+   * The nodes of one cluster by their names, and the receivers of their failures.
+   *
+   * @param connections the {@linkplain KafkaContacts#balance balance} of the clients of its start
    */
-  record Cluster(
-      String channel,
-      Map<String, ServerRun> nodes,
-      FailureBroadcaster broadcaster,
-      PortPlaceholders ports) {}
+  record Cluster(String channel, Map<String, ServerRun> nodes, FailureBroadcaster broadcaster, AtomicLong connections) {}
 
   /** Returns the cluster of a channel. The first request in a channel adds it. */
   synchronized Cluster getOrAdd(EventWriter parent) {
+    Cluster cluster = add(parent.channel());
+    cluster.broadcaster().join(parent);
+    return cluster;
+  }
+
+  /** Returns the cluster with a name, which is added if it doesn't exist. */
+  synchronized Cluster add(String channel) {
     return byChannel.computeIfAbsent(
-        parent.channel(),
-        channel -> {
-          FailureBroadcaster broadcaster = new FailureBroadcaster();
-          broadcaster.join(parent);
-          return new Cluster(
-              channel, new ConcurrentHashMap<>(), broadcaster, new PortPlaceholders());
-        });
+        channel,
+        first -> new Cluster(channel, new ConcurrentHashMap<>(), new FailureBroadcaster(), new AtomicLong()));
   }
 
   synchronized List<ServerRun> nodes() {

@@ -1,5 +1,6 @@
 package dev.slipway.node;
 
+import dev.slipway.node.internal.warm.Contacts;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -26,6 +27,9 @@ interface HostedServer {
   default void flushData() throws Exception {
     stop();
   }
+
+  /** Returns the contacts of the server, once it has started; empty if it doesn't serve. */
+  Optional<Contacts> contacts();
 
   /** Prepares a broker that has started for its first producer. */
   default void prefetchProducerIds() {}

@@ -2,6 +2,7 @@ package dev.slipway.node;
 
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.node.internal.fetch.EarlyFetchResponse;
+import dev.slipway.node.internal.warm.Contacts;
 import dev.slipway.node.internal.windows.LogDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -160,6 +161,13 @@ final class KafkaBroker implements HostedServer {
       running.shutdown();
       Gauges.removeAll();
     }
+  }
+
+  /** {@inheritDoc} The broker has opened one more connection, to ZooKeeper. */
+  @Override
+  public Optional<Contacts> contacts() {
+    return Optional.ofNullable(server)
+        .map(running -> new Contacts(KafkaContacts.balance(running.metrics().metrics()) - 1, 0));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.slipway.node;
 
+import dev.slipway.node.internal.warm.Contacts;
 import dev.slipway.node.internal.windows.LogDirectory;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -150,6 +151,19 @@ final class KraftNode implements HostedServer {
     if (running != null) {
       running.shutdown();
       Gauges.removeAll();
+    }
+  }
+
+  @Override
+  public Optional<Contacts> contacts() {
+    try {
+      KafkaRaftServer running = Objects.requireNonNull(server, "not started");
+      return Optional.of(
+          KafkaRelease.isAtLeast(3, 4)
+              ? new Contacts(KafkaContacts.balance(KraftInternals.shared(running).metrics().metrics()), 0)
+              : KafkaContacts.UNKNOWN);
+    } catch (ReflectiveOperationException e) {
+      return Optional.of(KafkaContacts.UNKNOWN);
     }
   }
 

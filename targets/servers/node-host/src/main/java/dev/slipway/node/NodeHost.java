@@ -1,9 +1,10 @@
 package dev.slipway.node;
 
+import org.apache.kafka.clients.admin.Admin;
+
 import dev.slipway.node.internal.admin.AdminCommands;
 import dev.slipway.node.internal.admin.KeptCluster;
 import dev.slipway.node.internal.line.EventWriter;
-import dev.slipway.node.internal.line.FailureBroadcaster;
 import dev.slipway.node.internal.line.Request;
 import dev.slipway.node.internal.windows.KafkaAdaptation;
 import dev.slipway.node.internal.windows.WindowsFiles;
@@ -34,24 +35,16 @@ public final class NodeHost {
   private final HostedClusters clusters;
   private final HostedClusters.Cluster cluster;
   private final Map<String, ServerRun> nodes;
-  private final FailureBroadcaster broadcaster;
   private final ExitTrap exits;
-  private final ParentWatch parent;
-  private final BlockingQueue<Request> requests;
+  private final Optional<String> adaptationFailure;
 
-  private NodeHost(
-      HostedClusters clusters,
-      HostedClusters.Cluster cluster,
-      ExitTrap exits,
-      ParentWatch parent,
-      BlockingQueue<Request> requests) {
-    this.clusters = clusters;
+  /** Creates the executor of the commands for one cluster. */
+  NodeHost(HostJvm jvm, HostedClusters.Cluster cluster) {
+    this.clusters = jvm.clusters();
     this.cluster = cluster;
     this.nodes = cluster.nodes();
-    this.broadcaster = cluster.broadcaster();
-    this.exits = exits;
-    this.parent = parent;
-    this.requests = requests;
+    this.exits = jvm.exits();
+    this.adaptationFailure = jvm.adaptationFailure();
   }
 
   /**
@@ -63,42 +56,21 @@ public final class NodeHost {
   public static void main(String[] args) throws InterruptedException {
     Signals.ignoreInterrupt();
     BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
-    EventWriter events = new EventWriter(System.out);
-    ParentWatch parent = new ParentWatch(System.in, events, requests);
-    parent.start(args);
-
-    System.setOut(System.err);
-    Optional<String> adaptationFailure =
-        KafkaAdaptation.isEnabled() ? KafkaAdaptation.install() : Optional.empty();
-    NodeLogHandler.install(System.err);
-    // By default ZooKeeper tries to register MBeans of Log4j, which is not on the class path, and
-    // logs long messages about the failure.
-    System.setProperty("zookeeper.jmx.log4j.disable", "true");
-    // Kafka copies each PEM key into a key store in memory, whose encryption only takes time.
-    System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
-    HostedClusters clusters = new HostedClusters();
-    ExitTrap exits = ExitTrap.install(clusters::nodes);
-
+    EventWriter events = EventWriter.to(System.out);
+    new ParentWatch(System.in, events, requests).start(args);
+    HostJvm jvm = HostJvm.setUp();
     events.sendHello();
-    GcOverheadLimit.start();
     while (true) {
       Request request = requests.take();
-      if (request.command().equals("adaptation-failure")) {
-        request.sendDone(adaptationFailure.stream().toArray(String[]::new));
-      } else {
-        new NodeHost(clusters, clusters.getOrAdd(request.responses()), exits, parent, requests)
-            .carryOut(request);
-      }
+      new NodeHost(jvm, jvm.clusters().getOrAdd(request.responses())).carryOut(request);
     }
   }
 
-  private void carryOut(Request request) {
+  void carryOut(Request request) {
     try {
       switch (request.command()) {
-        case "hold" -> {
-          cluster.ports().hold(request.argumentsFrom(0));
-          request.sendDone();
-        }
+        case "adaptation-failure" ->
+            request.sendDone(adaptationFailure.stream().toArray(String[]::new));
         case "start" -> start(request);
         case "stop" -> runInBackground(request, () -> hosted(request.argument(0)).stop());
         case "settle" -> runInBackground(request, () -> hosted(request.argument(0)).flushData());
@@ -108,8 +80,7 @@ public final class NodeHost {
                 () ->
                     AdminCommands.awaitBrokers(
                         request.argument(0),
-                        Integer.parseInt(request.argument(1)),
-                        millis(request.argument(2))));
+                        Integer.parseInt(request.argument(1)), millis(request.argument(2)), this::countConnections));
         case "tell-brokers" ->
             change(
                 request, kept -> kept.configureBrokers(request.argument(2), request.argument(3)));
@@ -132,8 +103,7 @@ public final class NodeHost {
                 () ->
                     AdminCommands.createTopics(
                         request.argument(0),
-                        Path.of(request.argument(1)),
-                        millis(request.argument(2))));
+                        Path.of(request.argument(1)), millis(request.argument(2)), this::countConnections));
         case "await-metadata" ->
             runInBackground(
                 request,
@@ -144,14 +114,14 @@ public final class NodeHost {
             runInBackground(
                 request, () -> nodes.values().forEach(node -> node.server().prefetchProducerIds()));
         case "reset" -> runInBackground(request, () -> reset(request.argumentsFrom(0)));
-        case "outlive" -> runInBackground(request, () -> detachFromParent(request));
+
         default ->
             throw new IllegalArgumentException(
                 "The child JVM received an unknown command: "
                     + String.join(" ", request.fields())
                     + "\n  fix: use the same version of all Slipway artifacts");
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       request.sendFailure(e);
     }
   }
@@ -160,8 +130,7 @@ public final class NodeHost {
    * Ends the cluster. On Windows it also empties obsolete folders, since a broker leaves the files
    * of a failed partition open.
    */
-  private void reset(List<String> obsolete)
-      throws InterruptedException, ExecutionException, IOException {
+  void reset(List<String> obsolete) throws InterruptedException, ExecutionException, IOException {
     try {
       clusters.remove(cluster);
     } finally {
@@ -171,6 +140,10 @@ public final class NodeHost {
         }
       }
     }
+  }
+
+  private void countConnections(Admin own) {
+    cluster.connections().addAndGet(KafkaContacts.balance(own.metrics()));
   }
 
   private static Duration millis(String value) {
@@ -196,7 +169,7 @@ public final class NodeHost {
               throw new IllegalArgumentException(
                   "kind: " + kind + " (expected: zookeeper, kafka or kraft)");
         };
-    ServerRun node = new ServerRun(id, server, log, broadcaster);
+    ServerRun node = new ServerRun(id, server, log, cluster.broadcaster());
     nodes.put(id, node);
     Future<?> started = node.start(previous);
     runInBackground(request, started::get);
@@ -214,14 +187,6 @@ public final class NodeHost {
     return nodes.values().stream()
         .filter(node -> !node.isEnding())
         .flatMap(node -> node.server().clusterMetadata().stream());
-  }
-
-  /**
-   * Makes this JVM independent of its parent. It then serves other JVMs until it has been unused
-   * for some time.
-   */
-  private void detachFromParent(Request request) throws Exception {
-    ReusedCluster.open(request, parent, broadcaster, requests, new Nodes());
   }
 
   private ServerRun hosted(String id) {
@@ -289,32 +254,5 @@ public final class NodeHost {
   /** The execution of a command. */
   private interface Task {
     void run() throws Exception;
-  }
-
-  /** The nodes of this JVM, for checks of a reused cluster. */
-  private final class Nodes implements ReusedCluster.Nodes {
-    @Override
-    public Optional<String> damage() {
-      return nodes.values().stream()
-          .filter(node -> !node.isRunning())
-          .map(node -> node.id() + " is not running")
-          .findFirst();
-    }
-
-    @Override
-    public boolean allBrokersHaveMetadataOf(List<Integer> brokers) {
-      return brokerMetadata()
-          .allMatch(brokerMetadata -> new MetadataWait(brokerMetadata).knows(brokers, List.of()));
-    }
-
-    @Override
-    public boolean anyBrokerHas(String topic) {
-      return brokerMetadata().anyMatch(brokerMetadata -> brokerMetadata.ofTopic(topic));
-    }
-
-    @Override
-    public boolean allBrokersHave(String topic) {
-      return brokerMetadata().allMatch(brokerMetadata -> brokerMetadata.ofTopic(topic));
-    }
   }
 }

@@ -56,7 +56,7 @@ final class NodeLogHandler extends Handler {
           .noteError(
               logged.getMessage() + (thrown == null ? "" : " (" + FailureText.of(thrown) + ")"));
     }
-    if (threads == null || !threads.log().write(entry)) {
+    if ((threads == null || !threads.log().write(entry)) && !ClusterThreads.write(entry)) {
       hostLog.print(entry);
     }
     ServerRun node = threads == null ? null : threads.node().orElse(null);

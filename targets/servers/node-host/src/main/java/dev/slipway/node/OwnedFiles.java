@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
@@ -19,6 +20,11 @@ final class OwnedFiles {
 
   void add(Path path) {
     owned.add(path);
+  }
+
+  /** Adds the file of a line {@code own} or {@code own-empty}. */
+  void add(List<String> line) {
+    (line.get(0).equals("own") ? owned : ownedIfEmpty).add(Path.of(line.get(1)));
   }
 
   void addIfEmpty(Path folder) {

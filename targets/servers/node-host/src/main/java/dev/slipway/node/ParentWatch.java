@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 
@@ -26,7 +25,6 @@ final class ParentWatch {
   private final OwnedFiles owned = new OwnedFiles();
   private final EventWriter events;
   private final BlockingQueue<Request> requests;
-  private volatile boolean detached;
 
   /**
    * Creates the reader without starting it.
@@ -48,15 +46,6 @@ final class ParentWatch {
     thread.start();
   }
 
-  /** Lets this JVM continue after the end of the parent. */
-  void detach() {
-    detached = true;
-  }
-
-  void deleteOwned() {
-    owned.deleteAtExit();
-  }
-
   private void watch() {
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
@@ -68,17 +57,14 @@ final class ParentWatch {
     } finally {
       // This is in a finally block: whatever fails here, a child without a connection to its parent
       // must end.
-      if (!detached) {
-        owned.deleteAtExit();
-        Runtime.getRuntime().halt(0);
-      }
+      owned.deleteAtExit();
+      Runtime.getRuntime().halt(0);
     }
   }
 
   private void take(List<String> command) {
     switch (command.get(0)) {
-      case "own" -> owned.add(Path.of(command.get(1)));
-      case "own-empty" -> owned.addIfEmpty(Path.of(command.get(1)));
+      case "own", "own-empty" -> owned.add(command);
       case "in" ->
           requests.add(new Request(command.subList(2, command.size()), events.in(command.get(1))));
       case "halt" -> Runtime.getRuntime().halt(0);

@@ -42,6 +42,7 @@ final class ServerRun {
    */
   private final AtomicBoolean ending = new AtomicBoolean();
 
+  private volatile boolean isFlushed;
   private volatile @Nullable String failure;
   private volatile @Nullable String startupFailure;
   private @Nullable ServerRun previous;
@@ -147,10 +148,10 @@ final class ServerRun {
 
   /**
    * Brings the node's data into the state that a graceful stop leaves. Remaining threads end with
-   * the process.
+   * the process, or by {@link #discard()}.
    */
   void flushData() throws InterruptedException, TimeoutException {
-    ending.set(true);
+    isFlushed = !ending.getAndSet(true);
     runAndInterrupt(server::flushData, Deadline.adaptive(STOP_LIMIT));
   }
 
@@ -199,7 +200,7 @@ final class ServerRun {
 
   /** Begins to stop the node for good. What it logs from now on is dropped. */
   Future<?> discard() {
-    boolean runs = !ending.getAndSet(true);
+    boolean runs = !ending.getAndSet(true) || isFlushed;
     FutureTask<?> task =
         new FutureTask<>(
             () -> {

@@ -20,7 +20,7 @@ final class ServiceHost {
   public static void main(String[] args) throws InterruptedException, ReflectiveOperationException {
     Signals.ignoreInterrupt();
     BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
-    new ParentWatch(System.in, new EventWriter(System.out), requests).start(args);
+    new ParentWatch(System.in, EventWriter.to(System.out), requests).start(args);
     System.setOut(System.err);
     Request request = requests.take();
     Class.forName(request.argument(0))

@@ -1,7 +1,17 @@
 package dev.slipway.node;
 
+import dev.slipway.core.plan.Endpoint;
+import dev.slipway.core.probe.FourLetterWord;
+import dev.slipway.core.probe.ServerStatus;
+import dev.slipway.node.internal.warm.Contacts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.ServerConfig;
@@ -24,7 +34,10 @@ final class ZooKeeperServer implements HostedServer {
    */
   private static final String VOTES_WITHOUT_DATA = "zookeeper.db.autocreate";
 
+  private static final Pattern CONTACTS = Pattern.compile("(?s)Connections: (\\d+).*Zxid: 0x(\\p{XDigit}+)");
+
   private final Path config;
+  private volatile int clientPort;
   private volatile @Nullable AutoCloseable running;
 
   /**
@@ -42,6 +55,10 @@ final class ZooKeeperServer implements HostedServer {
     System.getProperties().putIfAbsent(VOTES_WITHOUT_DATA, "false");
     QuorumPeerConfig parsed = new QuorumPeerConfig();
     parsed.parse(config.toString());
+    clientPort =
+        Optional.ofNullable(parsed.getClientPortAddress())
+            .map(InetSocketAddress::getPort)
+            .orElse(0);
     DatadirCleanupManager cleanup =
         new DatadirCleanupManager(
             parsed.getDataDir(),
@@ -83,6 +100,22 @@ final class ZooKeeperServer implements HostedServer {
       Standalone server = new Standalone(started);
       running = server;
       server.runFromConfig(standalone);
+    }
+  }
+
+  /** {@inheritDoc} The connection of this request is not counted. */
+  @Override
+  public Optional<Contacts> contacts() {
+    try {
+      ServerStatus status =
+          FourLetterWord.status(new Endpoint("127.0.0.1", clientPort), Duration.ofSeconds(5));
+      return CONTACTS
+          .matcher(status.answer())
+          .results()
+          .findFirst()
+          .map(found -> new Contacts(Long.parseLong(found.group(1)) - 1, HexFormat.fromHexDigitsToLong(found.group(2))));
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
     }
   }
 

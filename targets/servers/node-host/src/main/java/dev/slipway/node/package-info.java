@@ -23,8 +23,6 @@
  * <tr><td>{@code upgrade-features <request> <bootstrap> <timeout in ms>}</td><td>upgrades the features to the levels of a new cluster</td></tr>
  * <tr><td>{@code list-replicas <request> <bootstrap> <timeout in ms>}</td><td>returns the partitions, with the brokers of their replicas</td></tr>
  * <tr><td>{@code place-replicas <request> <bootstrap> <timeout in ms> <topic> <partition> <brokers>...}</td><td></td></tr>
- * <tr><td>{@code hold <request> <port>...}</td><td>reserves the ports, before the first node starts</td></tr>
- * <tr><td>{@code outlive <request> ...}</td><td>continues after the end of the parent ({@link dev.slipway.node.ReusedCluster})</td></tr>
  * <tr><td>{@code prefetch-ids <request>}</td><td>makes the brokers fetch their first producer ids</td></tr>
  * <tr><td>{@code reset <request>}</td><td>ends all nodes of its channel; fails if no other cluster should follow</td></tr>
  * <tr><td>{@code in <channel> <line>}</td><td>a request for one of several clusters; its responses and events have the same prefix</td></tr>
@@ -40,18 +38,8 @@
  *     unexpectedly; the last field is {@code true} or {@code false}</td></tr>
  * </table>
  *
- * <p>A child that may outlive its parent accepts the same commands from other JVMs. Each of them
- * connects to the socket of the child, and begins with {@code enter}.
- *
- * <table>
- * <caption>Lines from JVMs that connect to the socket</caption>
- * <tr><td>{@code enter <request>}</td><td>adds the JVM to the users; the response comes when the cluster is intact, and describes it</td></tr>
- * <tr><td>{@code leave <request>}</td><td>removes the JVM from the users; the response comes before another JVM can be added. The end of the connection has the same effect, but some time later</td></tr>
- * <tr><td>{@code report <request>}</td><td>returns the number of users, the memory in bytes, and the description of the cluster</td></tr>
- * <tr><td>{@code claim <request>}</td><td>reserves the cluster, so that no other JVM can connect; refused if it has other users</td></tr>
- * <tr><td>{@code end <request>}</td><td>ends the child at once, without a response</td></tr>
- * <tr><td>{@code bequeath <request>}</td><td>ends the child at once, without a response, and keeps its folder</td></tr>
- * </table>
+ * <p>The {@linkplain dev.slipway.node.internal.warm warm server} accepts these requests from its
+ * socket.
  */
 @NullMarked
 package dev.slipway.node;

@@ -139,7 +139,7 @@ final class Rules {
           BASE + "embedded.internal.bundle.Checksum.KNOWN",
           BASE + "embedded.internal.port.FileLockPortHolder.HELD_HERE",
           BASE + "embedded.internal.folder.ClusterDirectory.IN_USE_HERE",
-          BASE + "embedded.internal.reuse.ReusedClusterRegistry.LAUNCHING_HERE",
+          BASE + "embedded.internal.warm.WarmServerFiles.LAUNCHING_HERE",
           BASE + "embedded.internal.process.ClassDataArchive.BEGUN_HERE",
           BASE + "embedded.internal.process.IdleJvms.IDLE",
           BASE + "node.RaftBuffers.FREE",
@@ -598,9 +598,8 @@ final class Rules {
                       BASE + "core.probe.TimeLimit",
                       BASE + "core.security.GivenCertificate",
                       BASE + "embedded.internal.process.IdleJvms",
-                      BASE + "junit5.change.Ledger",
-                      BASE + "kubernetes.internal.step.ListenerUpdater",
-                      BASE + "node.internal.reuse.ReuseServer"))
+                      BASE + "embedded.internal.process.SocketProcess", BASE + "junit5.change.Ledger", BASE + "kubernetes.internal.step.ListenerUpdater",
+                      BASE + "node.internal.warm.PreparedCluster", BASE + "node.internal.warm.WarmServer"))
                   .as("have no reason to let a fixed time pass"))
           .should()
           .callMethod(Deadline.class, "delay", Duration.class)

@@ -4,6 +4,7 @@ import dev.slipway.core.internal.system.FileRetry;
 import dev.slipway.core.internal.system.FileTree;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.thread.DaemonThreads;
+import dev.slipway.core.internal.time.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -12,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +35,8 @@ public final class ClusterDirectory implements AutoCloseable {
 
   static final String LOCK_SUFFIX = ".lock";
 
-  private static final String HOST_LOCK = ".slipway-host-lock";
+  /** The file in a folder that the warm server locks while it uses the folder. */
+  public static final String HOST_LOCK = ".slipway-host-lock";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterDirectory.class);
 
@@ -41,8 +44,8 @@ public final class ClusterDirectory implements AutoCloseable {
   private static final int MAX_ATTEMPTS = 100;
 
   /**
-   * The folders of the user's that this JVM is using. {@link OwnerLock} explains why the lock
-   * itself can't be checked.
+   * The folders that this JVM is using, and that lack its name. {@link OwnerLock} explains why the
+   * lock itself can't be checked.
    */
   private static final Set<Path> IN_USE_HERE = ConcurrentHashMap.newKeySet();
 
@@ -64,7 +67,7 @@ public final class ClusterDirectory implements AutoCloseable {
 
   /** Creates a temporary folder, and deletes folders of this user whose owners have ended. */
   public static ClusterDirectory temporary(String cluster) {
-    new StaleDirectoryCleaner(UserTempFolder.ofThisUser().reused()).sweep();
+    new StaleDirectoryCleaner(UserTempFolder.ofThisUser().warm()).sweep();
     return temporary(cluster, UserTempFolder.ofThisUser());
   }
 
@@ -94,6 +97,33 @@ public final class ClusterDirectory implements AutoCloseable {
         "no temporary folder could be created in %s in %d attempts.\n  fix: set java.io.tmpdir to another folder"
             .formatted(parent.path(), MAX_ATTEMPTS),
         last);
+  }
+
+  /** Takes over the temporary folder of a cluster that the warm server has started. */
+  public static ClusterDirectory adopt(Path folder) throws IOException {
+    IN_USE_HERE.add(folder);
+    // Another JVM that looks for stale folders has the lock for a moment.
+    Optional<OwnerLock> lock = OwnerLock.takeOver(lockBeside(folder));
+    if (lock.isEmpty()) {
+      lock =
+          Deadline.adaptive(Duration.ofSeconds(5))
+              .poll(
+                  Duration.ofMillis(2),
+                  () -> OwnerLock.takeOver(lockBeside(folder)),
+                  Optional::isPresent);
+    }
+    if (lock.isEmpty()) {
+      IN_USE_HERE.remove(folder);
+      throw new IOException("Another process has locked the cluster folder " + folder);
+    }
+    ClusterDirectory adopted =
+        new ClusterDirectory(folder, lock.get(), UserTempFolder.ofThisUser().warm());
+    Files.createDirectories(adopted.childTemp());
+    return adopted;
+  }
+
+  static boolean isInUseHere(Path folder) {
+    return IN_USE_HERE.contains(folder);
   }
 
   /** Locks a folder of the user's, which is created if it does not exist, and never deleted. */
@@ -336,6 +366,14 @@ public final class ClusterDirectory implements AutoCloseable {
     return abandoned.isEmpty();
   }
 
+  /**
+   * Leaves the deletion at the end of this JVM to the warm server. Shutdown hooks of the
+   * application may still need the cluster.
+   */
+  public void keepUntilExit() {
+    removeHook();
+  }
+
   /** Transfers the folder to a child JVM that has locked {@link #hostLocks()}. */
   public synchronized void leaveToChild() {
     closed = true;
@@ -349,24 +387,6 @@ public final class ClusterDirectory implements AutoCloseable {
       other.leaveToChild();
     }
     removeHook();
-  }
-
-  /**
-   * Ends a child JVM that has outlived its parent, and moves its folder to the user's kept folders.
-   *
-   * @param end ends the child JVM
-   * @return the new path of the folder
-   */
-  public static Path keep(Path folder, Runnable end) {
-    try {
-      // Without this file, no other JVM deletes the folder after the child JVM has ended.
-      Files.deleteIfExists(lockBeside(folder));
-      end.run();
-      return moveToKept(folder, UserTempFolder.ofThisUser());
-    } catch (IOException e) {
-      throw new UncheckedIOException(
-          "The cluster folder " + folder + " could not be kept: " + IoErrorMessage.of(e), e);
-    }
   }
 
   /**
@@ -451,6 +471,7 @@ public final class ClusterDirectory implements AutoCloseable {
         children.killAll();
         FileTree.delete(path);
         lock.deleteAndRelease();
+        IN_USE_HERE.remove(path);
         parent.removeIfEmpty();
       } else {
         try {

@@ -34,7 +34,7 @@ public record ProcessIdentity(long pid, long started, String space) {
    */
   private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-  static ProcessIdentity of(ProcessHandle process) {
+  public static ProcessIdentity of(ProcessHandle process) {
     String space = currentPidNamespace();
     return new ProcessIdentity(process.pid(), started(process, space), space);
   }
@@ -62,8 +62,13 @@ public record ProcessIdentity(long pid, long started, String space) {
     }
   }
 
-  String line() {
+  public String line() {
     return pid + " " + started + " " + space;
+  }
+
+  /** Checks whether a process has not ended. {@link ProcessHandle#isAlive()} accepts zombies. */
+  public static boolean runs(ProcessHandle process) {
+    return process.isAlive() && of(process).started() >= 0;
   }
 
   /** Checks whether the given process has this identity and has not ended. */

@@ -50,7 +50,9 @@ final class StaleDirectoryCleaner {
   private void sweep(Path lockFile) {
     Matcher name = LOCK.matcher(lockFile.getFileName().toString());
     // A lock file of this JVM must not be opened: see OwnerLock.
-    if (!name.matches() || name.group("jvm").equals(ProcessIdentity.nameOfThisJvm())) {
+    if (!name.matches()
+        || name.group("jvm").equals(ProcessIdentity.nameOfThisJvm())
+        || ClusterDirectory.isInUseHere(lockFile.resolveSibling(name.group("run")))) {
       return;
     }
     try {

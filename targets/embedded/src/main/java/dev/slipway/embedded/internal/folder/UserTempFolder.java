@@ -19,8 +19,12 @@ public final class UserTempFolder {
 
   private final Path path;
 
-  private UserTempFolder(Path path) {
-    this.path = path;
+  /** The path without the suffix of its purpose. */
+  private final Path plain;
+
+  private UserTempFolder(Path plain, String suffix) {
+    this.plain = plain;
+    this.path = plain.resolveSibling(plain.getFileName() + suffix);
   }
 
   /**
@@ -43,19 +47,19 @@ public final class UserTempFolder {
   }
 
   public static UserTempFolder in(Path temp, String user) {
-    return new UserTempFolder(temp.toAbsolutePath().resolve("slipway-" + user));
+    return new UserTempFolder(temp.toAbsolutePath().resolve("slipway-" + user), "");
   }
 
   /**
    * Returns the folder for clusters that the user keeps. Nothing in it is deleted automatically.
    */
   UserTempFolder kept() {
-    return new UserTempFolder(path.resolveSibling(path.getFileName() + "-kept"));
+    return new UserTempFolder(plain, "-kept");
   }
 
-  /** Returns the folder for clusters that outlive the JVM that launched them. */
-  public UserTempFolder reused() {
-    return new UserTempFolder(path.resolveSibling(path.getFileName() + "-reused"));
+  /** Returns the folder for warm servers and their clusters. */
+  public UserTempFolder warm() {
+    return new UserTempFolder(plain, "-warm");
   }
 
   public Path path() {

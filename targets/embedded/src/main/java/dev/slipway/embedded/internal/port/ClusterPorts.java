@@ -47,6 +47,16 @@ public final class ClusterPorts {
     return chosen;
   }
 
+  /** Reserves the ports of a reused cluster's last run, or free ports if one of them is in use. */
+  public List<Integer> choose(List<Integer> former) {
+    try {
+      former.forEach(ports::exactly);
+    } catch (PortTakenException e) {
+      return choose();
+    }
+    return former.isEmpty() ? choose() : former;
+  }
+
   /**
    * Reserves the ports that the specification names.
    *

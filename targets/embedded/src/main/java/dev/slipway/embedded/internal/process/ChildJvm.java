@@ -27,8 +27,13 @@ interface ChildJvm {
   /** Starts a watchdog for the time in which the JVM is paused. */
   PausedProcessWatchdog guard(Process process) throws IOException;
 
-  /** Checks whether other JVMs may use this one too. */
-  default boolean isReused() {
+  /** Returns the log with the JVM's own last words. */
+  default Path jvmLog() {
+    return hostLog();
+  }
+
+  /** Checks whether {@link #start()} returns a connection, which has no exit code. */
+  default boolean isDetached() {
     return false;
   }
 

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * @param onFailure the callback for nodes that end unexpectedly, called on a thread that must not
  *     be blocked
  */
-record ChildLaunch(
+public record ChildLaunch(
     String name,
     ServerBundle bundle,
     ClusterDirectory folder,
@@ -51,7 +51,7 @@ record ChildLaunch(
     return hostLog(folder.path(), name);
   }
 
-  static Path hostLog(Path folder, String name) {
+  public static Path hostLog(Path folder, String name) {
     return folder.resolve(name + "-host.log");
   }
 
@@ -66,12 +66,8 @@ record ChildLaunch(
    * @param home its working folder, which also has its temporary files
    */
   Process start(ClusterDirectory home, Path log) throws IOException {
-    if (OperatingSystem.isWindows()) {
-      Stream.concat(Stream.of(folder.path(), home.path()), bundle.classPath().stream())
-          .forEach(ChildLaunch::requireInCodePage);
-    }
     ProcessBuilder builder =
-        new ProcessBuilder(command(home))
+        new ProcessBuilder(command(home, bundle.mainClass()))
             .directory(home.path().toFile())
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     restrictEnvironment(builder);
@@ -133,7 +129,11 @@ record ChildLaunch(
         : List.of();
   }
 
-  private List<String> command(ClusterDirectory home) throws IOException {
+  List<String> command(ClusterDirectory home, String mainClass) throws IOException {
+    if (OperatingSystem.isWindows()) {
+      Stream.concat(Stream.of(folder.path(), home.path()), bundle.classPath().stream())
+          .forEach(ChildLaunch::requireInCodePage);
+    }
     List<String> command = new ArrayList<>();
     command.add(java().toString());
     // Settings for a short-lived JVM: only the fast compiler, no parallel garbage collector, no
@@ -174,7 +174,7 @@ record ChildLaunch(
             bundle.classPath(),
             home.path(),
             home.path().relativize(home.childTemp().resolve(name + ".jar"))));
-    command.add(bundle.mainClass());
+    command.add(mainClass);
     // These are arguments, so that the child can delete the files however early this JVM ends.
     Stream.of(folder, home)
         .distinct()

@@ -100,7 +100,7 @@ final class ChildProtocolClient {
     return greeting;
   }
 
-  /** Registers running nodes that another JVM has started. */
+  /** Registers running nodes that the warm server has started. */
   void registerRunning(List<NodeDescriptor> nodes) {
     nodes.forEach(node -> running.put(node.name(), node.log()));
   }
@@ -212,8 +212,7 @@ final class ChildProtocolClient {
       case "failed" -> {
         String nodeId = event.get(1);
         Path log = running.remove(nodeId);
-        // The reused JVM of an earlier version sends no fourth field.
-        boolean isOutOfMemory = event.size() > 3 && Boolean.parseBoolean(event.get(3));
+        boolean isOutOfMemory = Boolean.parseBoolean(event.get(3));
         String reason = isOutOfMemory ? OutOfMemory.withFix(event.get(2)) : event.get(2);
         report(new NodeFailure(nodeId, reason, log == null ? child.hostLog() : log, isOutOfMemory));
       }
@@ -258,10 +257,11 @@ final class ChildProtocolClient {
     end = reason;
     greeting.complete(null);
     failPending();
+    boolean hadNodes = !running.isEmpty();
     if (!endExpected) {
       running.forEach(
           (nodeId, log) -> report(new NodeFailure(nodeId, reason, log, outOfMemory.isPresent())));
-      if (!prefix.isEmpty() || channels.isEmpty()) {
+      if (child.isDetached() ? hadNodes : !prefix.isEmpty() || channels.isEmpty()) {
         LOG.warn("{}: {}", child.name(), end);
       }
     }
@@ -270,11 +270,11 @@ final class ChildProtocolClient {
 
   private String unexpectedEnd(int code) {
     return "%s; last lines of %s: %s"
-        .formatted(child.unexpectedExit(process, code), child.hostLog(), lastLogLines());
+        .formatted(child.unexpectedExit(process, code), child.jvmLog(), lastLogLines());
   }
 
   private String lastLogLines() {
-    List<String> lines = LogTail.of(child.hostLog());
+    List<String> lines = LogTail.of(child.jvmLog());
     return String.join(" | ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
   }
 

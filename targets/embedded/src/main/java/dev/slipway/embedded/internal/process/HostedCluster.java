@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param process the channel to its nodes
  */
-record HostedCluster(WarmJvm jvm, ChildLaunch launch, int nodes, NodeProcess process) {
+record HostedCluster(WarmJvm jvm, ChildLaunch launch, int nodes, NodeProcess process)
+    implements SharedHost {
   private static final Logger LOG = LoggerFactory.getLogger(HostedCluster.class);
 
   /** The time for ending the nodes, after which a JVM without other clusters is killed instead. */
@@ -28,21 +29,29 @@ record HostedCluster(WarmJvm jvm, ChildLaunch launch, int nodes, NodeProcess pro
   /**
    * Ends the nodes, and keeps the JVM for another cluster if they end in time and free its heap.
    */
-  void release() {
+  @Override
+  public void release() {
     leave(reset(List.of()));
   }
 
   /** Ends the nodes as {@link #release()} does, before the folder of the cluster is deleted. */
-  void discard() {
+  @Override
+  public void discard() {
     leave(reset(launch.folder().isTemporary() ? List.of(launch.folder().path()) : List.of()));
   }
 
   /** Ends the nodes. The JVM hosts no new cluster, and ends with its last one. */
-  void close() {
+  @Override
+  public void abandon() {
     if (!jvm.reserve()) {
       reset(List.of());
     }
     leave(false);
+  }
+
+  @Override
+  public boolean reserve() {
+    return jvm.reserve();
   }
 
   private boolean reset(List<Path> obsolete) {

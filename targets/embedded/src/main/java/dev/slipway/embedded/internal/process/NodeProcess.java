@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A child JVM that hosts nodes. It runs until it is closed or killed, or this JVM ends, unless it
- * is {@linkplain #detach() detached}.
+ * A child JVM that hosts nodes. It runs until it is closed or killed, or this JVM ends. For the
+ * warm server, that ends only the connection and its cluster.
  *
  * <p>Futures fail with a {@link NodeFailure}. They are completed on the thread that reads from the
  * child, which must not be blocked.
@@ -270,37 +270,13 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** Sends a request and returns the fields of the response. */
-  CompletableFuture<List<String>> query(String command) {
-    return connection.query(command);
+  CompletableFuture<List<String>> query(String command, String... arguments) {
+    return connection.query(command, arguments);
   }
 
-  /** Registers running nodes that another JVM has started. */
+  /** Registers running nodes that the warm server has started. */
   void registerRunning(List<NodeDescriptor> nodes) {
     connection.registerRunning(nodes);
-  }
-
-  /** Reserves ports for the nodes of the child, before the first of them starts. */
-  public CompletableFuture<@Nullable Void> hold(List<Integer> ports) {
-    return connection.request("hold", ports.stream().map(String::valueOf).toArray(String[]::new));
-  }
-
-  /**
-   * Makes the child continue after the end of this JVM, and accept connections of other JVMs.
-   *
-   * @param terms the arguments of the command {@code outlive}
-   */
-  public CompletableFuture<@Nullable Void> detachFromParent(List<String> terms) {
-    return connection.request("outlive", terms.toArray(String[]::new));
-  }
-
-  /** Disconnects from the child, which continues to run. */
-  public void detach() {
-    connection.expectEnd();
-    try {
-      process.getOutputStream().close();
-    } catch (IOException e) {
-      // The child has ended.
-    }
   }
 
   /**

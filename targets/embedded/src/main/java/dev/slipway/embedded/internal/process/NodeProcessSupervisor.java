@@ -1,12 +1,11 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.embedded.internal.bundle.ServerBundle;
-import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,32 +13,20 @@ import org.jspecify.annotations.Nullable;
  * ended.
  */
 public final class NodeProcessSupervisor implements AutoCloseable {
-  private final ChildJvm child;
+  private final Supplier<ChildLaunch> child;
   private final List<String> nodes;
   private @Nullable NodeProcess process;
-  private @Nullable HostedCluster warm;
+  private @Nullable SharedHost warm;
   private boolean closed;
 
-  public NodeProcessSupervisor(
-      String name,
-      List<String> nodes,
-      ServerBundle bundle,
-      ClusterDirectory folder,
-      String maxHeap,
-      List<String> jvmOptions,
-      Consumer<NodeFailure> onFailure) {
-    this(nodes, new ChildLaunch(name, bundle, folder, maxHeap, jvmOptions, onFailure));
-  }
-
-  private NodeProcessSupervisor(List<String> nodes, ChildJvm child) {
+  /**
+   * Creates the supervisor without a process.
+   *
+   * @param child returns the launch of the JVM, which a cluster of the warm server rarely needs
+   */
+  public NodeProcessSupervisor(List<String> nodes, Supplier<ChildLaunch> child) {
     this.nodes = List.copyOf(nodes);
     this.child = child;
-  }
-
-  /** Creates the supervisor of a running process. */
-  NodeProcessSupervisor(List<String> nodes, ChildJvm child, NodeProcess running) {
-    this(nodes, child);
-    this.process = running;
   }
 
   public List<String> nodes() {
@@ -53,14 +40,17 @@ public final class NodeProcessSupervisor implements AutoCloseable {
    * @param isShared whether other clusters may run in the JVM at the same time
    */
   public synchronized void startWarm(Map<String, String> staticSettings, boolean isShared) {
-    if (child instanceof ChildLaunch launch) {
-      WarmJvm.host(launch, nodes.size(), staticSettings, isShared)
-          .ifPresent(
-              hosted -> {
-                warm = hosted;
-                process = hosted.process();
-              });
-    }
+    WarmJvm.host(child.get(), nodes.size(), staticSettings, isShared).ifPresent(this::runIn);
+  }
+
+  /** Uses the warm server for the nodes. */
+  public void startIn(WarmServerClient server) {
+    runIn(server);
+  }
+
+  private synchronized void runIn(SharedHost host) {
+    warm = host;
+    process = host.process();
   }
 
   /** Launches the process unless it runs, and returns it. */
@@ -68,12 +58,12 @@ public final class NodeProcessSupervisor implements AutoCloseable {
     if (closed) {
       throw new IllegalStateException(
           "The JVM of "
-              + child.name()
+              + child.get().name()
               + " can't be used, because its deployment is closed.\n  fix: deploy the cluster again");
     }
     NodeProcess living = process;
     if (living == null || !living.isAlive()) {
-      living = NodeProcess.launch(child);
+      living = NodeProcess.launch(child.get());
       process = living;
     }
     return living;
@@ -82,11 +72,6 @@ public final class NodeProcessSupervisor implements AutoCloseable {
   /** Checks whether the process has been launched and has not ended. */
   public synchronized boolean isAlive() {
     return process != null && process.isAlive();
-  }
-
-  /** Checks whether other JVMs may use the process too. */
-  public boolean isReused() {
-    return child.isReused();
   }
 
   public CompletableFuture<@Nullable Void> start(NodeDescriptor node) {
@@ -120,10 +105,10 @@ public final class NodeProcessSupervisor implements AutoCloseable {
    * @return true if the nodes had to end for that; their next start launches a JVM
    */
   public boolean leaveOtherClusters() {
-    HostedCluster hosted;
+    SharedHost hosted;
     synchronized (this) {
       hosted = warm;
-      if (hosted == null || !hosted.process().equals(process) || hosted.jvm().reserve()) {
+      if (hosted == null || !hosted.process().equals(process) || hosted.reserve()) {
         return false;
       }
       warm = null;
@@ -146,16 +131,16 @@ public final class NodeProcessSupervisor implements AutoCloseable {
 
   /** Ends the nodes without regard to their data. A JVM that can host later clusters goes on. */
   public void release() {
-    end(HostedCluster::discard);
+    end(SharedHost::discard);
   }
 
   @Override
   public void close() {
-    end(HostedCluster::close);
+    end(SharedHost::abandon);
   }
 
-  private void end(Consumer<HostedCluster> ending) {
-    HostedCluster hosted;
+  private void end(Consumer<SharedHost> ending) {
+    SharedHost hosted;
     synchronized (this) {
       closed = true;
       hosted = warm;

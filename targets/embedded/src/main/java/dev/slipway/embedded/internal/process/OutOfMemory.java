@@ -15,11 +15,12 @@ public final class OutOfMemory {
 
   /** Describes the end of a JVM; empty if it had another cause. */
   static Optional<String> ofEnded(ChildJvm child, int code) {
-    // The log may have the line of an earlier JVM. A reused JVM has no known code and no successor.
-    if (code != EXIT_CODE && !child.isReused()) {
+    // The log may have the line of an earlier JVM. The warm server has no known code and no
+    // successor.
+    if (code != EXIT_CODE && !child.isDetached()) {
       return Optional.empty();
     }
-    return LogTail.of(child.hostLog()).stream()
+    return LogTail.of(child.jvmLog()).stream()
         .filter(line -> line.contains(LAST_LINE))
         .reduce((earlier, later) -> later)
         .map(line -> line.substring(line.indexOf(LAST_LINE) + LAST_LINE.length()))

@@ -1,26 +1,69 @@
 package dev.slipway.embedded.internal.process;
 
+import dev.slipway.core.internal.time.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A process that another JVM has launched, represented by a connection to it. Its streams are those
- * of the connection, and it counts as ended when the connection ends. {@link #destroy()} closes the
+ * A process that runs on its own, represented by a connection to it. Its streams are those of the
+ * connection, and it counts as ended when the connection ends. {@link #destroy()} closes the
  * connection and does not end the process.
  *
- * <p>The streams of {@link java.nio.channels.Channels} can't be used, since they block writing
- * while another thread reads (JDK-4774871).
+ * <p>The channel never blocks, so an interrupted thread doesn't close it. Once this JVM shuts down,
+ * the reader polls: HotSpot delays the exit by 300 ms for a thread in a system call.
  */
 final class SocketProcess extends Process {
-  private final SocketChannel channel;
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
-  SocketProcess(SocketChannel channel) {
+  private final SocketChannel channel;
+  private final Selector selector;
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private final ExitHook hook = new ExitHook();
+  private volatile boolean isExiting;
+
+  private SocketProcess(SocketChannel channel) throws IOException {
     this.channel = channel;
+    this.selector = Selector.open();
+    channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+    try {
+      Runtime.getRuntime().addShutdownHook(hook);
+    } catch (IllegalStateException exiting) {
+      isExiting = true;
+    }
+  }
+
+  static SocketProcess connect(Path socket) throws IOException {
+    SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+    try {
+      channel.connect(UnixDomainSocketAddress.of(socket));
+      return new SocketProcess(channel);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private final class ExitHook extends Thread {
+    ExitHook() {
+      super("slipway-exit-warm-server");
+    }
+
+    @Override
+    public void run() {
+      isExiting = true;
+      selector.wakeup();
+    }
   }
 
   @Override
@@ -36,15 +79,33 @@ final class SocketProcess extends Process {
       public int read(byte[] target, int offset, int length) throws IOException {
         int read = -1;
         try {
-          read = channel.read(ByteBuffer.wrap(target, offset, length));
+          read = receive(ByteBuffer.wrap(target, offset, length));
           return read;
         } finally {
           if (read < 0) {
-            ended.countDown();
+            destroy();
           }
         }
       }
     };
+  }
+
+  private int receive(ByteBuffer target) throws IOException {
+    try {
+      int read = channel.read(target);
+      while (read == 0 && target.hasRemaining()) {
+        if (isExiting) {
+          Deadline.delay(POLL_INTERVAL);
+        } else {
+          selector.select();
+          selector.selectedKeys().clear();
+        }
+        read = channel.read(target);
+      }
+      return read;
+    } catch (ClosedSelectorException destroyed) {
+      return -1;
+    }
   }
 
   @Override
@@ -58,16 +119,9 @@ final class SocketProcess extends Process {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
         ByteBuffer left = ByteBuffer.wrap(bytes, offset, length);
-        // An interrupted thread that writes to a channel closes it, which would end the connection
-        // to the cluster.
-        boolean interrupted = Thread.interrupted();
-        try {
-          while (left.hasRemaining()) {
-            channel.write(left);
-          }
-        } finally {
-          if (interrupted) {
-            Thread.currentThread().interrupt();
+        while (left.hasRemaining()) {
+          if (channel.write(left) == 0) {
+            Deadline.delay(POLL_INTERVAL);
           }
         }
       }
@@ -95,9 +149,10 @@ final class SocketProcess extends Process {
 
   @Override
   public void destroy() {
-    try {
-      channel.close();
-    } catch (IOException e) {
+    try (selector;
+        channel) {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IOException | IllegalStateException exiting) {
       // The system closes the channel when this JVM ends.
     }
     ended.countDown();

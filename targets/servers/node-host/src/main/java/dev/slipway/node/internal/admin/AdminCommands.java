@@ -1,5 +1,8 @@
 package dev.slipway.node.internal.admin;
 
+import org.apache.kafka.clients.admin.Admin;
+import java.util.function.Consumer;
+
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
@@ -37,12 +40,13 @@ public final class AdminCommands {
   private AdminCommands() {}
 
   /** Waits until the cluster has a controller, and at least so many brokers are registered. */
-  public static void awaitBrokers(String bootstrap, int count, Duration timeout)
+  public static void awaitBrokers(String bootstrap, int count, Duration timeout, Consumer<Admin> afterUse)
       throws TimeoutException {
     try (KafkaRequests kafka = connect(bootstrap, timeout)) {
       Optional<String> seen =
           kafka.deadline().check(() -> kafka.whyNotComplete(count), Optional::isEmpty);
-      if (seen.isPresent()) {
+      afterUse.accept(kafka.admin());
+ if (seen.isPresent()) {
         throw new TimeoutException(
             "The cluster did not have %s within %s (%s)"
                 .formatted(
@@ -58,7 +62,7 @@ public final class AdminCommands {
    * factor, and then the names and values of the topic's settings. An existing topic is accepted if
    * it has the same number of partitions.
    */
-  public static void createTopics(String bootstrap, Path file, Duration timeout)
+  public static void createTopics(String bootstrap, Path file, Duration timeout, Consumer<Admin> afterUse)
       throws IOException {
     List<NewTopic> topics = topics(file);
     try (KafkaRequests kafka = connect(bootstrap, timeout)) {
@@ -72,7 +76,8 @@ public final class AdminCommands {
           problems.add("topic '%s': %s".formatted(topic.name(), FailureText.of(error)));
         }
       }
-      if (!problems.isEmpty()) {
+      afterUse.accept(kafka.admin());
+ if (!problems.isEmpty()) {
         String message = ShortList.of(problems, 10);
         throw errors.values().stream().allMatch(KafkaErrors::isRefusal)
             ? new RequestRefusedException(message)

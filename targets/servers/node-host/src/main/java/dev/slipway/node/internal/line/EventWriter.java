@@ -3,6 +3,7 @@ package dev.slipway.node.internal.line;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -11,16 +12,28 @@ import java.util.stream.Stream;
  */
 public final class EventWriter {
 
-  private final PrintStream out;
+  private final Consumer<String> out;
   private final String channel;
 
-  public EventWriter(OutputStream out) {
-    this(new PrintStream(out, true, StandardCharsets.UTF_8), "");
+  /** Creates a writer that passes each line, without its end, to a consumer. */
+  public EventWriter(Consumer<String> out) {
+    this(out, "");
   }
 
-  private EventWriter(PrintStream out, String channel) {
+  private EventWriter(Consumer<String> out, String channel) {
     this.out = out;
     this.channel = channel;
+  }
+
+  public static EventWriter to(OutputStream stream) {
+    PrintStream out = new PrintStream(stream, true, StandardCharsets.UTF_8);
+    return new EventWriter(
+        line -> {
+          // {@code println} would use the line separator of the platform, and write it separately
+          // from the line.
+          out.print(line + "\n");
+          out.flush();
+        });
   }
 
   /** Returns a writer for one of the clusters that share this connection. */
@@ -35,15 +48,6 @@ public final class EventWriter {
 
   public void sendHello() {
     send(Line.of("hello", Long.toString(ProcessHandle.current().pid())));
-  }
-
-  /**
-   * Checks whether the JVM still reads, by sending it a line. This detects a killed JVM before the
-   * end of its connection has been handled.
-   */
-  public boolean probeReader() {
-    sendHello();
-    return !out.checkError();
   }
 
   public void sendDone(String request, String... answer) {
@@ -61,9 +65,6 @@ public final class EventWriter {
   }
 
   private void send(String line) {
-    // {@code println} would use the line separator of the platform, and write it separately from
-    // the line.
-    out.print((channel.isEmpty() ? "" : Line.of("in", channel) + "\t") + line + "\n");
-    out.flush();
+    out.accept((channel.isEmpty() ? "" : Line.of("in", channel) + "\t") + line);
   }
 }

@@ -3,7 +3,7 @@ package dev.slipway.node.internal.line;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/** Sends an event to all connected JVMs when a node ends unexpectedly. */
+/** Sends an event to the JVM that uses a cluster when a node ends unexpectedly. */
 public final class FailureBroadcaster {
   private final Set<EventWriter> present = new CopyOnWriteArraySet<>();
 
@@ -11,8 +11,8 @@ public final class FailureBroadcaster {
     present.add(listener);
   }
 
-  public void leave(EventWriter listener) {
-    present.remove(listener);
+  public void clear() {
+    present.clear();
   }
 
   public void sendFailure(String nodeId, String reason, boolean isOutOfMemory) {

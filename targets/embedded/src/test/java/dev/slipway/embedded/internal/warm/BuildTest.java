@@ -1,0 +1,25 @@
+package dev.slipway.embedded.internal.warm;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class BuildTest {
+  @Test
+  void findsFolderInProjectOfAnyModule(@TempDir Path home) throws IOException {
+    Path project = home.resolve("shop");
+    Path module = Files.createDirectories(project.resolve("orders"));
+    Files.createFile(project.resolve("settings.gradle.kts"));
+    Path cache = home.resolve(".cache");
+
+    assertThat(Build.isInProject(module, List.of(cache, project.resolve("build/tmp")))).isTrue();
+    assertThat(Build.isInProject(module, List.of(cache))).isFalse();
+    assertThat(Build.isInProject(home, List.of(cache))).isFalse();
+  }
+}
