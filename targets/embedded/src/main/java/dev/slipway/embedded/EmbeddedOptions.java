@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 /**
  * The options of an embedded target, all set by the user.
  *
- * @param reuse how long the address of a cluster is kept for the next deployment; empty if it is not
+ * @param reuse how long the address of a cluster is kept for the next deployment; empty if it is
+ *     not
  */
 record EmbeddedOptions(
     boolean processPerNode,

@@ -379,7 +379,8 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
    * <p>Clusters are of the same kind if they have the same version of Kafka, the same memory and
    * the same settings of ZooKeeper. At most two JVMs wait, and they end with their parent. A JVM
    * also ends if a node has failed in it, or if more than a quarter of its heap stays in use. A
-   * cluster always has a JVM of its own with {@link #oneProcessPerNode()}, {@link #dataIn} or {@link #plugins}, and if it is secured and has ZooKeeper.
+   * cluster always has a JVM of its own with {@link #oneProcessPerNode()}, {@link #dataIn} or
+   * {@link #plugins}, and if it is secured and has ZooKeeper.
    *
    * <p>The clusters of the JUnit and Spring fixtures run in the warm server, which outlives their
    * run. Those that it can't host share a child JVM, which hosts up to 48 nodes, with a heap of at

@@ -78,7 +78,7 @@ final class WarmServerFinder {
             System.getProperty("sun.jnu.encoding"),
             version(WarmServerFinder.class));
     if (files.socket().toString().getBytes(StandardCharsets.UTF_8).length > MAX_SOCKET_PATH) {
- close();
+      close();
       throw new UncheckedIOException(
           new IOException("The path of its socket is too long: " + files.socket()));
     }

@@ -141,11 +141,13 @@ final class WarmServerUse {
     } else {
       LOG.debug("Cluster '{}' starts without the warm server", planner.spec().name(), cause);
     }
-    close(); }
+    close();
+  }
 
   void close() {
     client.ifPresent(WarmServerClient::close);
     client = Optional.empty();
- finder.ifPresent(WarmServerFinder::close);
- finder = Optional.empty(); }
+    finder.ifPresent(WarmServerFinder::close);
+    finder = Optional.empty();
+  }
 }

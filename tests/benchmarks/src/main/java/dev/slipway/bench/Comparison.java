@@ -21,8 +21,10 @@ final class Comparison {
   private final Predicate<String> isSelected;
   private final StringBuilder table =
       new StringBuilder(
-          "| | seconds | processor seconds | MiB | processor seconds after the exit |\n"
-              + "|---|---|---|---|---|\n");
+"""
+| | seconds | processor seconds | MiB | processor seconds after the exit |
+|---|---|---|---|---|
+""");
 
   /** Two projects, each as the arguments of a JVM that runs its tests. */
   record Pair(List<String> baseline, List<String> measured) {}

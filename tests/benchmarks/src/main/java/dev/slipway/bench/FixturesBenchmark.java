@@ -20,7 +20,8 @@ public final class FixturesBenchmark {
         "secured cluster",
         () -> new Pair(test(PLAIN), test("SecuredTest", "slipway-tls|bc(pkix|prov|util)-jdk18on")));
     table.again(
-        "Connect", () -> new Pair(test(PLAIN), service("ConnectTest", "slipway-connect(-server)?")));
+        "Connect",
+        () -> new Pair(test(PLAIN), service("ConnectTest", "slipway-connect(-server)?")));
     table.again(
         "schema registry",
         () ->

@@ -87,7 +87,9 @@ final class Machine implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log(fork).toFile());
     Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(name -> CI_VARIABLES.contains(name) || name.startsWith("SLIPWAY_"));
+    environment
+        .keySet()
+        .removeIf(name -> CI_VARIABLES.contains(name) || name.startsWith("SLIPWAY_"));
     environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     environment.put("XDG_CONFIG_HOME", folder.resolve("config").toString());
     return builder.start();
@@ -126,7 +128,8 @@ final class Machine implements AutoCloseable {
     try {
       if (!isEmpty()) {
         String classPath = System.getProperty("java.class.path");
-        requireSuccess(launch(List.of("-cp", classPath, "dev.slipway.embedded.Reuse", "stop"), 0), 0);
+        requireSuccess(
+            launch(List.of("-cp", classPath, "dev.slipway.embedded.Reuse", "stop"), 0), 0);
       }
       if (!Deadline.exact(MAX_WAIT).until(Duration.ofMillis(SAMPLE_MILLIS), this::isEmpty)) {
         throw new IOException("These processes haven't ended: " + processes.running());

@@ -29,8 +29,8 @@ final class TestProject {
   private final Map<String, String> sources = new LinkedHashMap<>();
 
   private TestProject(String libraries) {
- jars = new ArrayList<>(List.of(libraries.split(File.pathSeparator, -1)));
-}
+    jars = new ArrayList<>(List.of(libraries.split(File.pathSeparator, -1)));
+  }
 
   /** Creates a project with the libraries of some profiles of {@code projects/pom.xml}. */
   static TestProject with(String... profiles) throws IOException, InterruptedException {
@@ -133,7 +133,8 @@ final class TestProject {
   }
 
   private static Path module() {
-    String classes = TestProject.class.getProtectionDomain().getCodeSource().getLocation().toString();
+    String classes =
+        TestProject.class.getProtectionDomain().getCodeSource().getLocation().toString();
     return Path.of(URI.create(classes)).resolve("../..").normalize();
   }
 }

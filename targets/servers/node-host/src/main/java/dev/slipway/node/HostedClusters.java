@@ -1,7 +1,5 @@
 package dev.slipway.node;
 
-import java.util.concurrent.atomic.AtomicLong;
-
 import dev.slipway.node.internal.line.EventWriter;
 import dev.slipway.node.internal.line.FailureBroadcaster;
 import java.util.Collection;
@@ -11,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The clusters in this JVM. Each has its own channel to the parent, so their nodes can have equal
@@ -25,7 +24,11 @@ final class HostedClusters {
    *
    * @param connections the {@linkplain KafkaContacts#balance balance} of the clients of its start
    */
-  record Cluster(String channel, Map<String, ServerRun> nodes, FailureBroadcaster broadcaster, AtomicLong connections) {}
+  record Cluster(
+      String channel,
+      Map<String, ServerRun> nodes,
+      FailureBroadcaster broadcaster,
+      AtomicLong connections) {}
 
   /** Returns the cluster of a channel. The first request in a channel adds it. */
   synchronized Cluster getOrAdd(EventWriter parent) {
@@ -38,7 +41,9 @@ final class HostedClusters {
   synchronized Cluster add(String channel) {
     return byChannel.computeIfAbsent(
         channel,
-        first -> new Cluster(channel, new ConcurrentHashMap<>(), new FailureBroadcaster(), new AtomicLong()));
+        first ->
+            new Cluster(
+                channel, new ConcurrentHashMap<>(), new FailureBroadcaster(), new AtomicLong()));
   }
 
   synchronized List<ServerRun> nodes() {

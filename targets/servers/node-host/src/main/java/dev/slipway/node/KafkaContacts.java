@@ -1,10 +1,8 @@
 package dev.slipway.node;
 
-import java.util.HashMap;
-
 import dev.slipway.node.internal.warm.Contacts;
+import java.util.HashMap;
 import java.util.Map;
-
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 

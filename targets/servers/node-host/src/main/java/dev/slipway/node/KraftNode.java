@@ -160,7 +160,8 @@ final class KraftNode implements HostedServer {
       KafkaRaftServer running = Objects.requireNonNull(server, "not started");
       return Optional.of(
           KafkaRelease.isAtLeast(3, 4)
-              ? new Contacts(KafkaContacts.balance(KraftInternals.shared(running).metrics().metrics()), 0)
+              ? new Contacts(
+                  KafkaContacts.balance(KraftInternals.shared(running).metrics().metrics()), 0)
               : KafkaContacts.UNKNOWN);
     } catch (ReflectiveOperationException e) {
       return Optional.of(KafkaContacts.UNKNOWN);

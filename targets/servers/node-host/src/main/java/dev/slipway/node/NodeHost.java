@@ -1,7 +1,5 @@
 package dev.slipway.node;
 
-import org.apache.kafka.clients.admin.Admin;
-
 import dev.slipway.node.internal.admin.AdminCommands;
 import dev.slipway.node.internal.admin.KeptCluster;
 import dev.slipway.node.internal.line.EventWriter;
@@ -22,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apiguardian.api.API;
 
 /**
@@ -80,7 +79,9 @@ public final class NodeHost {
                 () ->
                     AdminCommands.awaitBrokers(
                         request.argument(0),
-                        Integer.parseInt(request.argument(1)), millis(request.argument(2)), this::countConnections));
+                        Integer.parseInt(request.argument(1)),
+                        millis(request.argument(2)),
+                        this::countConnections));
         case "tell-brokers" ->
             change(
                 request, kept -> kept.configureBrokers(request.argument(2), request.argument(3)));
@@ -103,7 +104,9 @@ public final class NodeHost {
                 () ->
                     AdminCommands.createTopics(
                         request.argument(0),
-                        Path.of(request.argument(1)), millis(request.argument(2)), this::countConnections));
+                        Path.of(request.argument(1)),
+                        millis(request.argument(2)),
+                        this::countConnections));
         case "await-metadata" ->
             runInBackground(
                 request,

@@ -34,7 +34,8 @@ final class ZooKeeperServer implements HostedServer {
    */
   private static final String VOTES_WITHOUT_DATA = "zookeeper.db.autocreate";
 
-  private static final Pattern CONTACTS = Pattern.compile("(?s)Connections: (\\d+).*Zxid: 0x(\\p{XDigit}+)");
+  private static final Pattern CONTACTS =
+      Pattern.compile("(?s)Connections: (\\d+).*Zxid: 0x(\\p{XDigit}+)");
 
   private final Path config;
   private volatile int clientPort;
@@ -113,7 +114,11 @@ final class ZooKeeperServer implements HostedServer {
           .matcher(status.answer())
           .results()
           .findFirst()
-          .map(found -> new Contacts(Long.parseLong(found.group(1)) - 1, HexFormat.fromHexDigitsToLong(found.group(2))));
+          .map(
+              found ->
+                  new Contacts(
+                      Long.parseLong(found.group(1)) - 1,
+                      HexFormat.fromHexDigitsToLong(found.group(2))));
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty();
     }

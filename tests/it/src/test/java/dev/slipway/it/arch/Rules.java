@@ -598,8 +598,11 @@ final class Rules {
                       BASE + "core.probe.TimeLimit",
                       BASE + "core.security.GivenCertificate",
                       BASE + "embedded.internal.process.IdleJvms",
-                      BASE + "embedded.internal.process.SocketProcess", BASE + "junit5.change.Ledger", BASE + "kubernetes.internal.step.ListenerUpdater",
-                      BASE + "node.internal.warm.PreparedCluster", BASE + "node.internal.warm.WarmServer"))
+                      BASE + "embedded.internal.process.SocketProcess",
+                      BASE + "junit5.change.Ledger",
+                      BASE + "kubernetes.internal.step.ListenerUpdater",
+                      BASE + "node.internal.warm.PreparedCluster",
+                      BASE + "node.internal.warm.WarmServer"))
                   .as("have no reason to let a fixed time pass"))
           .should()
           .callMethod(Deadline.class, "delay", Duration.class)

@@ -118,7 +118,6 @@ final class WriteRules {
           BASE + "embedded.EmbeddedSecurity",
           BASE + "embedded.ScramPasswords",
           BASE + "node.internal.admin.AdminCommands",
-          
           BASE + "node.internal.admin.KeptCluster",
           // The test kit and the fixtures. They are the Kafka clients of a test.
           BASE + "junit5.TopicAdmin",

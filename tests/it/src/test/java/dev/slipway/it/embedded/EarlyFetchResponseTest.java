@@ -197,7 +197,9 @@ class EarlyFetchResponseTest {
           .describeTopics(List.of(TOPIC))
           .allTopicNames()
           .get()
-          .get(TOPIC)
+          .values()
+          .iterator()
+          .next()
           .partitions()
           .get(0);
     }

@@ -162,7 +162,9 @@ final class WarmServerRuns implements AutoCloseable {
 
   /** Returns the folders of clusters, except those that are being deleted. */
   List<Path> clusters() throws IOException {
-    return files().stream().filter(file -> Files.exists(file.resolve("topics")) && !file.toString().endsWith(".gone")).toList();
+    return files().stream()
+        .filter(file -> Files.exists(file.resolve("topics")) && !file.toString().endsWith(".gone"))
+        .toList();
   }
 
   /** Waits until the folder of an ended cluster is gone, and returns that of the waiting one. */

@@ -158,7 +158,6 @@ class WarmServerTest {
     try (Admin admin = Clients.admin(address)) {
       Until.met(() -> admin.listTopics().names().get().contains("own"));
     }
-    
 
     Cluster after = second.start("deploy " + kind);
 
@@ -248,13 +247,11 @@ class WarmServerTest {
     other.start("deploy zookeeper");
     assertThat(runs.servers()).hasSize(2);
 
-    
     one.jvm().process().getOutputStream().close();
     assertThat(one.jvm().line()).isEqualTo("the run has ended");
     Until.met(() -> Files.notExists(cluster.folder()));
     assertThat(runs.servers()).hasSize(2);
     one.kill();
-    
 
     Until.met(() -> !OtherJvm.isRunning(server));
     other.execute("verify");
@@ -376,7 +373,8 @@ class WarmServerTest {
     assertThat(run.start(command).isInServer()).isFalse();
 
     assertThat(runs.servers()).isEmpty();
- assertThat(temp).isDirectoryNotContaining("glob:**-warm"); }
+    assertThat(temp).isDirectoryNotContaining("glob:**-warm");
+  }
 
   @Test
   @Repeat
@@ -445,11 +443,11 @@ class WarmServerTest {
       runs.awaitWaiting(last);
       server = server.or(() -> Optional.of(runs.server()));
       assertThat(runs.servers()).as(runs.logs()).containsExactly(server.get());
- usage.add(Usage.of(server.get()));
+      usage.add(Usage.of(server.get()));
     }
 
     System.out.println("After each fourth of " + count + " runs: " + usage);
-    
+
     Usage half = usage.get(usage.size() / 2);
     Usage all = usage.get(usage.size() - 1);
     assertThat(all.mebibytes()).isLessThan(half.mebibytes() + 50);

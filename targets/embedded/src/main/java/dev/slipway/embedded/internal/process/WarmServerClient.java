@@ -1,6 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
 import dev.slipway.core.internal.time.Deadline;
+import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ public final class WarmServerClient implements SharedHost, AutoCloseable {
     List<String> arguments = new ArrayList<>();
     arguments.add(ChildLaunch.hostLog(cluster.path(), connection.name).toString());
     arguments.add(ClusterDirectory.HOST_LOCK);
- cluster.owned().forEach(file -> arguments.add(file.toString()));
+    cluster.owned().forEach(file -> arguments.add(file.toString()));
     ask(END_LIMIT, "open", arguments.toArray(String[]::new));
     cluster.keepUntilExit();
   }
@@ -151,7 +152,7 @@ public final class WarmServerClient implements SharedHost, AutoCloseable {
    */
   public void remember(List<Integer> ports, List<String> summary) {
     List<String> arguments = new ArrayList<>();
-    
+
     arguments.add(ProtocolLine.ids(ports));
     arguments.addAll(summary);
     awaitQuietly(process.query("remember", arguments.toArray(String[]::new)));

@@ -147,13 +147,16 @@ public final class WarmServerFiles {
   }
 
   /**
-   * A lock on the launch of a server, held until it is closed. Its file is deleted, so that the folder can be. Two JVMs can then hold the locks of different files, and launch two servers. The one without the socket ends after its runs.
+   * A lock on the launch of a server, held until it is closed. Its file is deleted, so that the
+   * folder can be. Two JVMs can then hold the locks of different files, and launch two servers. The
+   * one without the socket ends after its runs.
    */
   public record Turn(Path file, OwnerLock lock) implements AutoCloseable {
     @Override
     public void close() {
       try {
-        lock.deleteAndRelease(); } catch (IOException e) {
+        lock.deleteAndRelease();
+      } catch (IOException e) {
         throw inaccessible(e);
       } finally {
         LAUNCHING_HERE.remove(file);

@@ -1,8 +1,5 @@
 package dev.slipway.node.internal.admin;
 
-import org.apache.kafka.clients.admin.Admin;
-import java.util.function.Consumer;
-
 import dev.slipway.core.internal.text.Quantities;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.internal.time.Deadline;
@@ -26,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicExistsException;
 
@@ -40,13 +39,14 @@ public final class AdminCommands {
   private AdminCommands() {}
 
   /** Waits until the cluster has a controller, and at least so many brokers are registered. */
-  public static void awaitBrokers(String bootstrap, int count, Duration timeout, Consumer<Admin> afterUse)
+  public static void awaitBrokers(
+      String bootstrap, int count, Duration timeout, Consumer<Admin> afterUse)
       throws TimeoutException {
     try (KafkaRequests kafka = connect(bootstrap, timeout)) {
       Optional<String> seen =
           kafka.deadline().check(() -> kafka.whyNotComplete(count), Optional::isEmpty);
       afterUse.accept(kafka.admin());
- if (seen.isPresent()) {
+      if (seen.isPresent()) {
         throw new TimeoutException(
             "The cluster did not have %s within %s (%s)"
                 .formatted(
@@ -62,8 +62,8 @@ public final class AdminCommands {
    * factor, and then the names and values of the topic's settings. An existing topic is accepted if
    * it has the same number of partitions.
    */
-  public static void createTopics(String bootstrap, Path file, Duration timeout, Consumer<Admin> afterUse)
-      throws IOException {
+  public static void createTopics(
+      String bootstrap, Path file, Duration timeout, Consumer<Admin> afterUse) throws IOException {
     List<NewTopic> topics = topics(file);
     try (KafkaRequests kafka = connect(bootstrap, timeout)) {
       Map<String, Throwable> errors = new TopicWriter(kafka).create(topics);
@@ -77,7 +77,7 @@ public final class AdminCommands {
         }
       }
       afterUse.accept(kafka.admin());
- if (!problems.isEmpty()) {
+      if (!problems.isEmpty()) {
         String message = ShortList.of(problems, 10);
         throw errors.values().stream().allMatch(KafkaErrors::isRefusal)
             ? new RequestRefusedException(message)

@@ -25,7 +25,7 @@ final class PreparedCluster {
   private static final Duration QUIET = Duration.ofMillis(200);
 
   private static final Duration COUNT_LIMIT = Duration.ofMillis(50);
- private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
   private final Recipe recipe;
   private final WarmCluster cluster;
@@ -150,7 +150,8 @@ final class PreparedCluster {
                     cluster
                         .nodes()
                         .contacts()
-                        .filter(now -> now.equals(new Contacts(0, before.orElse(now).transactions())))
+                        .filter(
+                            now -> now.equals(new Contacts(0, before.orElse(now).transactions())))
                         .isPresent());
   }
 

@@ -32,7 +32,8 @@ final class Session {
   record Terms(String key, Duration idleTimeout, String reusedName) {}
 
   /** The start of a cluster so far. */
-  private record Recording(Path log, String lock, Map<Path, Optional<String>> files, List<List<String>> requests) {}
+  private record Recording(
+      Path log, String lock, Map<Path, Optional<String>> files, List<List<String>> requests) {}
 
   Session(WarmServer server, WarmClusters clusters, ServedCluster.Factory factory) {
     this.server = server;
@@ -109,9 +110,10 @@ final class Session {
     Path log = Path.of(request.argument(0));
     List<Path> owned = request.argumentsFrom(2).stream().map(Path::of).toList();
     WarmCluster opened = new WarmCluster(factory, log, owned);
- use(opened, request);
- opened.lock(request.argument(1));
-    recording = Optional.of(new Recording(log, request.argument(1), new TreeMap<>(), new ArrayList<>()));
+    use(opened, request);
+    opened.lock(request.argument(1));
+    recording =
+        Optional.of(new Recording(log, request.argument(1), new TreeMap<>(), new ArrayList<>()));
   }
 
   private void use(WarmCluster own, Request request) {
@@ -138,7 +140,9 @@ final class Session {
             start.log(),
             start.files(),
             start.requests(),
-            start.lock(), request.ids(0), request.argumentsFrom(1),
+            start.lock(),
+            request.ids(0),
+            request.argumentsFrom(1),
             heapBytes));
   }
 
