@@ -535,7 +535,7 @@ public final class EmbeddedTarget implements Target<EmbeddedDeployment> {
   }
 
   private EmbeddedDeployment launch(ClusterSpec spec) {
-    return WarmStart.asksServer(spec, options)
+    return WarmStart.usesServer(spec, options)
         ? new WarmClusterLauncher(spec, options, warningLog()).run()
         : new ClusterLauncher(spec, options).logWarningsTo(warningLog()).run();
   }

@@ -19,10 +19,10 @@ final class WarmStart {
   private WarmStart() {}
 
   /**
-   * Checks whether the warm server is asked for the cluster. Named ports must be free as soon as
+   * Checks whether the cluster connects to the warm server. Named ports must be free as soon as
    * their run has ended, so such a cluster ends with its own JVM.
    */
-  static boolean asksServer(ClusterSpec spec, EmbeddedOptions options) {
+  static boolean usesServer(ClusterSpec spec, EmbeddedOptions options) {
     return (options.reuse().isPresent()
             || (options.sharesJvm()
                 && options.startsWarm()

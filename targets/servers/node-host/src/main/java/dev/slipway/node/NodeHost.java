@@ -20,7 +20,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apiguardian.api.API;
 
 /**
@@ -145,8 +146,8 @@ public final class NodeHost {
     }
   }
 
-  private void countConnections(Admin own) {
-    cluster.connections().addAndGet(KafkaContacts.balance(own.metrics()));
+  private void countConnections(Map<MetricName, ? extends Metric> ofClient) {
+    cluster.connections().addAndGet(KafkaContacts.balance(ofClient));
   }
 
   private static Duration millis(String value) {

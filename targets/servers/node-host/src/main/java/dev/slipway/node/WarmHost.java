@@ -7,15 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
-/**
- * The main class of the warm server.
- *
- * @hidden
- */
-@API(status = API.Status.INTERNAL)
-public final class WarmHost {
+/** The main class of the warm server. */
+final class WarmHost {
   private WarmHost() {}
 
   /**

@@ -36,6 +36,7 @@ class PortableTestsTest {
           "PodProcesses.java",
           "Program.java",
           "Shell.java",
+          "WarmServerRuns.java",
           // These classes work on all systems.
           "Browser.java",
           "PortableTestsTest.java",

@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /**
@@ -36,16 +37,18 @@ public final class AdminCommands {
   /** The system property with the folder of the cluster that this JVM hosts. */
   public static final String FOLDER = "slipway.node.folder";
 
+  /** The receiver of a client's metrics after its last request. */
+  public interface LastMetrics extends Consumer<Map<MetricName, ? extends Metric>> {}
+
   private AdminCommands() {}
 
   /** Waits until the cluster has a controller, and at least so many brokers are registered. */
   public static void awaitBrokers(
-      String bootstrap, int count, Duration timeout, Consumer<Admin> afterUse)
-      throws TimeoutException {
+      String bootstrap, int count, Duration timeout, LastMetrics afterUse) throws TimeoutException {
     try (KafkaRequests kafka = connect(bootstrap, timeout)) {
       Optional<String> seen =
           kafka.deadline().check(() -> kafka.whyNotComplete(count), Optional::isEmpty);
-      afterUse.accept(kafka.admin());
+      afterUse.accept(kafka.admin().metrics());
       if (seen.isPresent()) {
         throw new TimeoutException(
             "The cluster did not have %s within %s (%s)"
@@ -63,7 +66,7 @@ public final class AdminCommands {
    * it has the same number of partitions.
    */
   public static void createTopics(
-      String bootstrap, Path file, Duration timeout, Consumer<Admin> afterUse) throws IOException {
+      String bootstrap, Path file, Duration timeout, LastMetrics afterUse) throws IOException {
     List<NewTopic> topics = topics(file);
     try (KafkaRequests kafka = connect(bootstrap, timeout)) {
       Map<String, Throwable> errors = new TopicWriter(kafka).create(topics);
@@ -76,7 +79,7 @@ public final class AdminCommands {
           problems.add("topic '%s': %s".formatted(topic.name(), FailureText.of(error)));
         }
       }
-      afterUse.accept(kafka.admin());
+      afterUse.accept(kafka.admin().metrics());
       if (!problems.isEmpty()) {
         String message = ShortList.of(problems, 10);
         throw errors.values().stream().allMatch(KafkaErrors::isRefusal)
