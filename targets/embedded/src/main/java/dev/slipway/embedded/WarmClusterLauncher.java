@@ -54,8 +54,12 @@ final class WarmClusterLauncher {
           ? taken.get()
           : new ClusterLauncher(spec, options).logWarningsTo(warnings).using(server).run();
     } catch (RuntimeException e) {
-      server.close();
-      throw e;
+      if (!server.hasFailed()) {
+        server.close();
+        throw e;
+      }
+      server.giveUp(e);
+      return new ClusterLauncher(spec, options).run();
     }
   }
 

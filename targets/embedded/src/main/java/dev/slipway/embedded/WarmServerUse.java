@@ -35,6 +35,7 @@ final class WarmServerUse {
   private Optional<WarmServerFinder> finder = Optional.empty();
   private Optional<WarmServerClient> client = Optional.empty();
   private boolean isHosted;
+  private boolean hasRefusedFolder;
 
   /** Enters the server if it runs. */
   WarmServerUse(EmbeddedPlanner planner) {
@@ -97,8 +98,15 @@ final class WarmServerUse {
       }
       host().ifPresent(server -> server.open(folder));
     } catch (NotReadyException e) {
-      giveUp(e);
+      // The server may still delete the folder, so the cluster needs another one.
+      hasRefusedFolder = true;
+      throw e;
     }
+  }
+
+  /** Checks whether a failed start may succeed without the server. */
+  boolean hasFailed() {
+    return hasRefusedFolder || host().filter(WarmServerClient::isLost).isPresent();
   }
 
   /** Lets the server start equal clusters by itself, if their start needs nothing of a run. */

@@ -1,5 +1,6 @@
 package dev.slipway.node;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.node.internal.line.EventWriter;
 import dev.slipway.node.internal.line.FailureText;
 import dev.slipway.node.internal.line.Request;
@@ -7,16 +8,26 @@ import dev.slipway.node.internal.warm.Contacts;
 import dev.slipway.node.internal.warm.ServedCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * A cluster in the warm server, as the group of the threads that work for it. Their messages go to
  * its log, so that no other run sees them.
  */
 final class ClusterThreads extends ThreadGroup implements ServedCluster {
+  /** The time for the open requests of a run that has ended. */
+  private static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
+
+  private static final Duration END_LIMIT = Duration.ofSeconds(60);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(5);
+
   private final NodeLog log;
   private final HostedClusters.Cluster cluster;
   private final NodeHost host;
@@ -62,15 +73,39 @@ final class ClusterThreads extends ThreadGroup implements ServedCluster {
   @Override
   public boolean end(List<String> obsoleteFolders) {
     log.discard();
+    FutureTask<Boolean> ended = new FutureTask<>(() -> endNodesAndRequests(obsoleteFolders));
+    new Thread(this, ended, "end-cluster").start();
     try {
-      host.reset(obsoleteFolders);
-      return true;
-    } catch (InterruptedException | ExecutionException | IOException | IllegalStateException e) {
+      return Deadline.adaptive(END_LIMIT).await(ended);
+    } catch (ExecutionException | TimeoutException e) {
       System.err.println("The warm server accepts no further run: " + FailureText.of(e));
       return false;
     } finally {
       // Up to JDK 18, the parent of this group keeps it.
       cluster.broadcaster().clear();
     }
+  }
+
+  /** Returns false if a request goes on, which could reach the next cluster on these ports. */
+  private boolean endNodesAndRequests(List<String> obsoleteFolders)
+      throws InterruptedException, ExecutionException, IOException {
+    // A node that is interrupted in its start may not stop cleanly.
+    Deadline.adaptive(REQUEST_LIMIT)
+        .until(
+            CHECK_INTERVAL,
+            () ->
+                requests().isEmpty()
+                    || cluster.nodes().values().stream().anyMatch(ServerRun::hasFailed));
+    requests().forEach(Thread::interrupt);
+    host.reset(obsoleteFolders);
+    return Deadline.adaptive(REQUEST_LIMIT).until(CHECK_INTERVAL, () -> requests().isEmpty());
+  }
+
+  private List<Thread> requests() {
+    Thread[] threads = new Thread[2 * activeCount()];
+    return Stream.of(threads)
+        .limit(enumerate(threads, false))
+        .filter(thread -> thread.getName().startsWith(NodeHost.REQUEST_THREAD))
+        .toList();
   }
 }

@@ -32,6 +32,9 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class NodeHost {
 
+  /** The beginning of the name of each thread that executes a request. */
+  static final String REQUEST_THREAD = "request-";
+
   private final HostedClusters clusters;
   private final HostedClusters.Cluster cluster;
   private final Map<String, ServerRun> nodes;
@@ -251,7 +254,7 @@ public final class NodeHost {
                 request.sendFailure(e);
               }
             },
-            "request-" + request.number());
+            REQUEST_THREAD + request.number());
     thread.start();
   }
 

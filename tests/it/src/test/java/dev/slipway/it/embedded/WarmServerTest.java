@@ -301,6 +301,33 @@ class WarmServerTest {
 
   @Test
   @Repeat
+  void startsOwnJvmIfServerEndsDuringStart() throws Exception {
+    Run run = runs.run();
+    run.send("deploy ensemble");
+    Until.met(() -> !runs.clusters().isEmpty());
+
+    runs.server().destroyForcibly();
+
+    assertUnused(run.cluster());
+  }
+
+  @Test
+  @Repeat
+  void goesOnAfterRunThatIsKilledDuringStart() throws Exception {
+    Run run = runs.run();
+    run.send("deploy kraft");
+    Until.met(() -> !runs.clusters().isEmpty() && !logs(runs.clusters().get(0)).isEmpty());
+    ProcessHandle server = runs.server();
+
+    run.kill();
+
+    Until.met(() -> runs.clusters().isEmpty());
+    assertUnused(runs.run().start("deploy kraft"));
+    assertThat(runs.servers()).as(runs.logs()).containsExactly(server);
+  }
+
+  @Test
+  @Repeat
   void isReplacedIfItDoesNotRespond() throws Exception {
     Run run = runs.run();
     run.start("deploy zookeeper");

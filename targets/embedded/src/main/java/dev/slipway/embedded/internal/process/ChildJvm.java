@@ -37,6 +37,9 @@ interface ChildJvm {
     return false;
   }
 
+  /** Records an unexpected end of the JVM, before its requests fail. */
+  default void noteUnexpectedEnd() {}
+
   /** Describes an unexpected end of the JVM. */
   String unexpectedExit(Process process, int code);
 }

@@ -248,6 +248,9 @@ final class ChildProtocolClient {
     } catch (InterruptedException e) {
       code = -1;
     }
+    if (!endExpected) {
+      child.noteUnexpectedEnd();
+    }
     Optional<String> outOfMemory =
         endExpected ? Optional.empty() : OutOfMemory.ofEnded(child, code);
     String reason =

@@ -188,7 +188,8 @@ public final class WarmServerClient implements SharedHost, AutoCloseable {
 
   @Override
   public void release() {
-    awaitQuietly(process.reset(List.of()));
+    // The request also fails if the server has ended, and the nodes with it.
+    await(process.reset(List.of()).exceptionally(ended -> null), Deadline.adaptive(END_LIMIT));
   }
 
   @Override
@@ -198,7 +199,12 @@ public final class WarmServerClient implements SharedHost, AutoCloseable {
 
   @Override
   public void abandon() {
-    release();
+    awaitQuietly(process.reset(List.of()));
+  }
+
+  /** Checks whether the connection has ended by itself. */
+  public boolean isLost() {
+    return connection.isLost;
   }
 
   /** Waits until the server has freed the cluster's address and memory, and disconnects. */
@@ -242,6 +248,7 @@ public final class WarmServerClient implements SharedHost, AutoCloseable {
     private final String name;
     private final SocketProcess socket;
     private final EarlyFailures failures = new EarlyFailures();
+    private volatile boolean isLost;
     private volatile Path hostLog;
     private volatile Path jvmLog;
     private volatile @Nullable Supplier<String> maxHeap;
@@ -287,6 +294,11 @@ public final class WarmServerClient implements SharedHost, AutoCloseable {
     @Override
     public boolean isDetached() {
       return true;
+    }
+
+    @Override
+    public void noteUnexpectedEnd() {
+      isLost = true;
     }
 
     @Override

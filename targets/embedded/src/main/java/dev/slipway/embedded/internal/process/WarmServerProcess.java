@@ -18,11 +18,11 @@ public final class WarmServerProcess {
 
   /**
    * Starts a program in the background, and prints its id. The shell ends at once, since a JVM with
-   * a running child delays its exit. In a session of its own, signals to the build don't reach the
-   * program.
+   * a running child delays its exit. In a process group of its own, signals to the build don't
+   * reach the program.
    */
   private static final String DETACH =
-      "log=$1; shift; $(command -v setsid >/dev/null && echo setsid) \"$@\" </dev/null >>\"$log\" 2>&1 & echo $!";
+      "log=$1; shift; if command -v setsid >/dev/null; then set -- setsid \"$@\"; else set -m; fi; \"$@\" </dev/null >>\"$log\" 2>&1 & echo $!";
 
   private WarmServerProcess() {}
 

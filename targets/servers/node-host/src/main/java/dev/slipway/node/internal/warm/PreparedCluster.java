@@ -1,11 +1,13 @@
 package dev.slipway.node.internal.warm;
 
+import dev.slipway.core.internal.system.FileTree;
 import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.node.internal.line.EventWriter;
 import dev.slipway.node.internal.line.FailureText;
 import dev.slipway.node.internal.line.Line;
 import dev.slipway.node.internal.line.Request;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,11 +53,23 @@ final class PreparedCluster {
     Recipe recipe = original.onPorts(ports.ports());
     Path folder = recipe.folder();
     Path lockOfRun = folder.resolveSibling(folder.getFileName() + ".lock");
-    recipe.writeFiles();
-    WarmCluster cluster = new WarmCluster(factory, recipe.log(), List.of(folder, lockOfRun));
-    if (address.isEmpty()) {
-      cluster.own(ports);
+    try {
+      recipe.writeFiles();
+      return start(
+          recipe,
+          new WarmCluster(factory, recipe.log(), List.of(folder, lockOfRun)),
+          lockOfRun,
+          address.isEmpty() ? Optional.of(ports) : Optional.empty());
+    } catch (IOException | UncheckedIOException e) {
+      FileTree.delete(folder);
+      throw e;
     }
+  }
+
+  private static PreparedCluster start(
+      Recipe recipe, WarmCluster cluster, Path lockOfRun, Optional<PortPlaceholders> ownPorts)
+      throws IOException {
+    ownPorts.ifPresent(cluster::own);
     cluster.lock(recipe.lock());
     // If this JVM is killed, a later run finds the folder by this file.
     Files.createFile(lockOfRun);
