@@ -17,6 +17,7 @@ import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -147,6 +148,8 @@ class ReuseTest {
   private boolean hasCluster(Path parent) throws IOException {
     try (Stream<Path> files = Files.list(parent)) {
       return files.anyMatch(file -> String.valueOf(file.getFileName()).startsWith(name));
+    } catch (NoSuchFileException afterLastServer) {
+      return false;
     }
   }
 
