@@ -63,16 +63,23 @@ public final class KitBenchmark {
 
   private void run() {
     System.out.printf("| | test kit, ms | bare clients, ms | ratio |%n|---|---|---|---|%n");
-    compare("`send`, then `awaitValues(1)`: wall time", this::roundTrip);
+    compare("`send`, then `awaitValues(1)`: wall time", calls -> roundTrip(calls, calls));
+    compare("the same with another sender: wall time", this::roundTripOfOther);
     compare("500 single `send` calls: processor time", this::singleSends);
     compare("`awaitValues(100_000)`: processor time", this::longRead);
   }
 
-  private double roundTrip(Calls calls) {
+  private double roundTripOfOther(Calls calls) {
+    try (Calls sender = new BareCalls(settings, calls.topic())) {
+      return roundTrip(sender, calls);
+    }
+  }
+
+  private static double roundTrip(Calls sender, Calls reader) {
     Runnable once =
         () -> {
-          calls.send();
-          calls.await(1);
+          sender.send();
+          reader.await(1);
         };
     once.run();
     return millis(System::nanoTime, ROUND_TRIPS, once);
