@@ -27,10 +27,6 @@ final class OwnedFiles {
     (line.get(0).equals("own") ? owned : ownedIfEmpty).add(Path.of(line.get(1)));
   }
 
-  void addIfEmpty(Path folder) {
-    ownedIfEmpty.add(folder);
-  }
-
   /** Deletes the files, or has them deleted after this JVM, which must end next. */
   void deleteAtExit() {
     if (!OperatingSystem.isWindows()) {

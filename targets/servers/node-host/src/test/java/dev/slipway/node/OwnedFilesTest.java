@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +46,7 @@ class OwnedFilesTest {
     Path other = shared.resolve("other");
     Files.createDirectories(other);
     OwnedFiles owned = new OwnedFiles();
-    owned.addIfEmpty(shared);
+    owned.add(List.of("own-empty", shared.toString()));
 
     owned.delete();
 

@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.target.Deployment;
-import dev.slipway.core.target.TestRun;
-import dev.slipway.core.target.TestTarget;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.embedded.EmbeddedTestTargets;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Until;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.Node;
@@ -176,19 +172,7 @@ class EarlyFetchResponseTest {
 
   /** Deploys a cluster as fixtures do. */
   private static Deployment fixture(ClusterSpec spec, Map<String, String> settings) {
-    TestRun run =
-        new TestRun() {
-          @Override
-          public String id() {
-            return "early";
-          }
-
-          @Override
-          public Optional<String> setting(String key) {
-            return Optional.ofNullable(settings.get(key));
-          }
-        };
-    return new EmbeddedTestTargets().open(run).deploy(new TestTarget.Request(spec, false, false));
+    return new FixtureRun(settings).deploy(spec, false);
   }
 
   private static TopicPartitionInfo partition(Deployment kafka) throws Exception {

@@ -4,11 +4,8 @@ import static dev.slipway.dsl.Slipway.cluster;
 import static dev.slipway.exposure.Exposures.nodePortPerBroker;
 
 import dev.slipway.core.model.ClusterSpec;
-import dev.slipway.core.target.TestRun;
-import dev.slipway.core.target.TestTarget;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
-import dev.slipway.embedded.EmbeddedTestTargets;
 import dev.slipway.embedded.Reuse;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -17,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /** A test run that executes the commands of its standard input, and responds with a line each. */
@@ -89,7 +85,9 @@ final class WarmServerProgram {
   private static String execute(List<String> command, Deque<EmbeddedDeployment> clusters) {
     switch (command.get(0)) {
       case "deploy", "reuse" -> {
-        clusters.push(deploy(spec(command.get(1)), command.get(0).equals("reuse")));
+        clusters.push(
+            new FixtureRun(System.getProperties())
+                .deploy(spec(command.get(1)), command.get(0).equals("reuse")));
         return describe(clusters.element());
       }
       case "program" -> {
@@ -121,23 +119,6 @@ final class WarmServerProgram {
           System.out.println(kafka.verify().passed());
         };
     Runtime.getRuntime().addShutdownHook(new Thread(write));
-  }
-
-  private static EmbeddedDeployment deploy(ClusterSpec spec, boolean isReused) {
-    TestRun run =
-        new TestRun() {
-          @Override
-          public String id() {
-            return "00000000";
-          }
-
-          @Override
-          public Optional<String> setting(String key) {
-            return Optional.ofNullable(System.getProperty(key));
-          }
-        };
-    return (EmbeddedDeployment)
-        new EmbeddedTestTargets().open(run).deploy(new TestTarget.Request(spec, false, isReused));
   }
 
   private static String describe(EmbeddedDeployment kafka) {

@@ -262,6 +262,32 @@ class WarmServerTest {
 
   @Test
   @Repeat
+  void endsInCiAfterIdleTimeoutWhileItsBuildGoesOn() throws Exception {
+    Run build = runs.build();
+    build.start("deploy zookeeper");
+
+    build.jvm().process().getOutputStream().close();
+
+    Until.met(() -> runs.servers().isEmpty());
+    assertThat(build.jvm().process().isAlive()).isTrue();
+    assertThat(runs.files()).isEmpty();
+  }
+
+  @Test
+  @Repeat
+  void isNotSharedWithOtherJdkOrKafka() throws Exception {
+    runs.run().start("deploy kraft");
+    Path otherJdk =
+        Files.createSymbolicLink(temp.resolve("jdk"), Path.of(System.getProperty("java.home")));
+
+    assertThat(runs.run("-Djava.home=" + otherJdk).start("deploy kraft").isInServer()).isTrue();
+    assertThat(runs.run().start("deploy kafka4").isInServer()).isTrue();
+
+    assertThat(runs.servers()).hasSize(3);
+  }
+
+  @Test
+  @Repeat
   void isReplacedAfterFailureWhileOtherClustersGoOn() throws Exception {
     Run bystander = runs.run();
     Run run = runs.run();

@@ -55,27 +55,20 @@ final class PreparedCluster {
     Path lockOfRun = folder.resolveSibling(folder.getFileName() + ".lock");
     try {
       recipe.writeFiles();
-      return start(
-          recipe,
-          new WarmCluster(factory, recipe.log(), List.of(folder, lockOfRun)),
-          lockOfRun,
-          address.isEmpty() ? Optional.of(ports) : Optional.empty());
+      WarmCluster cluster = new WarmCluster(factory, recipe.log(), List.of(folder, lockOfRun));
+      if (address.isEmpty()) {
+        cluster.own(ports);
+      }
+      cluster.lock(recipe.lock());
+      // If this JVM is killed, a later run finds the folder by this file.
+      Files.createFile(lockOfRun);
+      PreparedCluster prepared = new PreparedCluster(recipe, cluster);
+      new Thread(prepared::run, "prepare-cluster").start();
+      return prepared;
     } catch (IOException | UncheckedIOException e) {
       FileTree.delete(folder);
       throw e;
     }
-  }
-
-  private static PreparedCluster start(
-      Recipe recipe, WarmCluster cluster, Path lockOfRun, Optional<PortPlaceholders> ownPorts)
-      throws IOException {
-    ownPorts.ifPresent(cluster::own);
-    cluster.lock(recipe.lock());
-    // If this JVM is killed, a later run finds the folder by this file.
-    Files.createFile(lockOfRun);
-    PreparedCluster prepared = new PreparedCluster(recipe, cluster);
-    new Thread(prepared::run, "prepare-cluster").start();
-    return prepared;
   }
 
   private void run() {
@@ -90,7 +83,9 @@ final class PreparedCluster {
         last = now;
         Deadline.delay(QUIET);
       }
-      isWaiting &= whenReady.isPresent();
+      if (whenReady.isEmpty()) {
+        isWaiting = false;
+      }
     } catch (ExecutionException | TimeoutException e) {
       System.err.println("A cluster could not be prepared: " + FailureText.of(e));
     } finally {
