@@ -65,21 +65,24 @@ public final class ArchiveDump {
    *
    * @param args first {@code wait}, or a duration. With {@code wait}, the program waits for another
    *     process that is creating the archive. With a duration, it ends if there is such a process;
-   *     else it begins when standard input ends, or after this duration. Further arguments: an
-   *     existing folder for archives of this JDK; the name; the program {@code java}; the list of
-   *     classes; and the options of the JVM that will use the archive, including its class path
+   *     else it begins when the requesting JVM has ended, or after this duration. Further
+   *     arguments: the process id of that JVM; an existing folder for archives of this JDK; the
+   *     name; the program {@code java}; the list of classes; and the options of the JVM that will
+   *     use the archive, including its class path
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     ArchiveDump dump =
         new ArchiveDump(
-            Path.of(args[1]),
-            args[2],
-            Path.of(args[3]),
+            Path.of(args[2]),
+            args[3],
             Path.of(args[4]),
-            List.of(args).subList(5, args.length),
+            Path.of(args[5]),
+            List.of(args).subList(6, args.length),
             LIMIT);
     boolean isThere =
-        args[0].equals("wait") ? dump.waitForOthers() : dump.leaveToOthers(Duration.parse(args[0]));
+        args[0].equals("wait")
+            ? dump.waitForOthers()
+            : dump.leaveToOthers(Long.parseLong(args[1]), Duration.parse(args[0]));
     System.exit(isThere ? 0 : 1);
   }
 
@@ -91,12 +94,18 @@ public final class ArchiveDump {
     }
   }
 
-  private boolean leaveToOthers(Duration delay) throws IOException, InterruptedException {
+  private boolean leaveToOthers(long requester, Duration delay)
+      throws IOException, InterruptedException {
     try (FileChannel lock = lockFile()) {
       if (lock.tryLock() == null) {
         return false;
       }
-      awaitEndOfInput(delay);
+      ProcessHandle.of(requester)
+          .ifPresent(
+              jvm ->
+                  jvm.onExit()
+                      .completeOnTimeout(jvm, delay.toMillis(), TimeUnit.MILLISECONDS)
+                      .join());
       return run();
     }
   }
@@ -104,23 +113,6 @@ public final class ArchiveDump {
   private FileChannel lockFile() throws IOException {
     return FileChannel.open(
         folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-  }
-
-  /** Waits until the JVM at the other end of the pipe has ended, or the time limit is over. */
-  private static void awaitEndOfInput(Duration limit) throws InterruptedException {
-    Thread reader =
-        new Thread(
-            () -> {
-              try {
-                System.in.transferTo(OutputStream.nullOutputStream());
-              } catch (IOException e) {
-                // Without a readable input there is nothing to wait for.
-              }
-            },
-            "input");
-    reader.setDaemon(true);
-    reader.start();
-    TimeUnit.MILLISECONDS.timedJoin(reader, limit.toMillis());
   }
 
   boolean run() throws IOException, InterruptedException {

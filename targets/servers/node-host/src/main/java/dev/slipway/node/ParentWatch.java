@@ -1,13 +1,18 @@
 package dev.slipway.node;
 
+import dev.slipway.core.internal.time.Deadline;
 import dev.slipway.node.internal.line.EventWriter;
 import dev.slipway.node.internal.line.Line;
 import dev.slipway.node.internal.line.Request;
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 
@@ -16,10 +21,12 @@ import java.util.concurrent.BlockingQueue;
  * other end of the pipe, so the end of the input means that the parent has ended, for whatever
  * reason.
  *
- * <p>Commands for the end of this JVM (owned files, halt) are executed on the reading thread. All
- * other commands are queued, so that they can't delay the detection of the end.
+ * <p>Commands for the end of this JVM (owned files, the parent's exit) are executed on the reading
+ * thread. All other commands are queued, so that they can't delay the detection of the end.
  */
 final class ParentWatch {
+
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
 
   private final InputStream in;
   private final OwnedFiles owned = new OwnedFiles();
@@ -57,7 +64,33 @@ final class ParentWatch {
     } finally {
       // This is in a finally block: whatever fails here, a child without a connection to its parent
       // must end.
+      end(() -> {});
+    }
+  }
+
+  /**
+   * Ends this JVM when the exiting parent has deleted a file. A shell kills it, since HotSpot would
+   * wait 300 ms for the threads of the servers, and the parent as long for this JVM.
+   */
+  private void endWithout(Path file) {
+    try {
+      Process killer =
+          new ProcessBuilder("/bin/sh", "-c", "read end; kill -9 " + ProcessHandle.current().pid())
+              .start();
+      if (Deadline.never().until(CHECK_INTERVAL, () -> Files.notExists(file))) {
+        end(killer.getOutputStream());
+      }
+    } catch (IOException noShell) {
+      // This JVM ends after its parent.
+    }
+  }
+
+  private synchronized void end(Closeable last) {
+    try (last) {
       owned.deleteAtExit();
+    } catch (IOException e) {
+      // This JVM ends by itself.
+    } finally {
       Runtime.getRuntime().halt(0);
     }
   }
@@ -67,7 +100,8 @@ final class ParentWatch {
       case "own", "own-empty" -> owned.add(command);
       case "in" ->
           requests.add(new Request(command.subList(2, command.size()), events.in(command.get(1))));
-      case "halt" -> Runtime.getRuntime().halt(0);
+      case "end-without" ->
+          new Thread(() -> endWithout(Path.of(command.get(1))), "parent-exit").start();
       default -> requests.add(new Request(command, events));
     }
   }

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,7 @@ public final class ClusterDirectory implements AutoCloseable {
   private final ChildPidFile children;
   private final @Nullable UserTempFolder parent;
   private final Thread exitHook;
+  private final List<Consumer<Path>> exitListeners = new CopyOnWriteArrayList<>();
   private volatile @Nullable ClusterDirectory natives;
   private boolean closed;
 
@@ -327,6 +330,14 @@ public final class ClusterDirectory implements AutoCloseable {
     }
   }
 
+  /**
+   * Adds an action for the exit of this JVM, if child processes still run then. It gets a file that
+   * the JDK deletes after the last shutdown hook.
+   */
+  public void onExit(Consumer<Path> listener) {
+    exitListeners.add(listener);
+  }
+
   /** Removes the records of child processes, which then go on when the folder is closed. */
   public void forgetChildren() throws IOException {
     children.delete();
@@ -448,16 +459,31 @@ public final class ClusterDirectory implements AutoCloseable {
 
   /**
    * Cleans up in a shutdown hook. Shutdown hooks run in parallel, and those of the application may
-   * still need the cluster. So the hook does nothing while child processes run: these detect the
-   * end of this JVM, after all hooks, and delete the files themselves.
+   * still need the cluster. So the hook deletes nothing while child processes run: these end after
+   * all hooks, and delete the files themselves.
    */
   private void endWithJvm() {
     try {
       if (!children.anyAlive()) {
         removeQuietly();
+      } else if (!exitListeners.isEmpty()) {
+        announceExit();
       }
     } catch (NoClassDefFoundError closedLoader) {
       // Maven's exec:java closes the class loader before the hooks run. The next start cleans up.
+    }
+  }
+
+  private synchronized void announceExit() {
+    if (closed) {
+      return;
+    }
+    try {
+      Path file = Files.createFile(childTemp().resolve("exiting"));
+      file.toFile().deleteOnExit();
+      exitListeners.forEach(listener -> listener.accept(file));
+    } catch (IOException e) {
+      // The children detect the end of this JVM.
     }
   }
 

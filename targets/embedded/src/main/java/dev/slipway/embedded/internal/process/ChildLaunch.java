@@ -79,6 +79,9 @@ public record ChildLaunch(
       process.destroyForcibly();
       throw e;
     }
+    if (!OperatingSystem.isWindows()) {
+      home.onExit(file -> ExitNotice.send(process, file));
+    }
     LOG.debug("Launched {} as process {}", name, process.pid());
     return process;
   }

@@ -5,8 +5,6 @@ import dev.slipway.core.internal.thread.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +28,6 @@ final class ChildProtocolClient {
 
   private final ChildJvm child;
   private final Process process;
-  private final Writer toChild;
   private final Thread listener;
 
   /** The fields before each line; empty unless this is a channel of another client. */
@@ -59,7 +56,6 @@ final class ChildProtocolClient {
   ChildProtocolClient(ChildJvm child, Process process) {
     this.child = child;
     this.process = process;
-    this.toChild = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
     this.listener = DaemonThreads.create("slipway-" + child.name(), this::listen);
     this.prefix = List.of();
     this.channels = new ConcurrentHashMap<>();
@@ -68,7 +64,6 @@ final class ChildProtocolClient {
   private ChildProtocolClient(ChildJvm cluster, ChildProtocolClient connection) {
     this.child = cluster;
     this.process = connection.process;
-    this.toChild = connection.toChild;
     this.listener = connection.listener;
     this.prefix = List.of("in", Long.toString(connection.requests.incrementAndGet()));
     this.channels = connection.channels;
@@ -166,13 +161,8 @@ final class ChildProtocolClient {
   }
 
   void send(String... fields) throws IOException {
-    synchronized (toChild) {
-      toChild.write(
-          ProtocolLine.of(
-              Stream.concat(prefix.stream(), Stream.of(fields)).toArray(String[]::new)));
-      toChild.write('\n');
-      toChild.flush();
-    }
+    ProtocolLine.send(
+        process, Stream.concat(prefix.stream(), Stream.of(fields)).toArray(String[]::new));
   }
 
   private void listen() {

@@ -1,6 +1,5 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.embedded.internal.bundle.Checksum;
 import dev.slipway.embedded.internal.bundle.ServerBundle;
 import dev.slipway.embedded.internal.folder.IoErrorMessage;
@@ -197,19 +196,10 @@ public final class ClassDataArchive {
     if (!isPossible() || isThere() || hasFailedLately() || !BEGUN_HERE.add(folder.resolve(name))) {
       return;
     }
-    List<String> command = new ArrayList<>();
-    if (!OperatingSystem.isWindows()) {
-      command.addAll(List.of("nice", "-n", Integer.toString(niceness)));
-    }
     try {
-      List<String> dump = dump(delay.toString());
-      command.addAll(dump);
+      ProcessBuilder dump = dump(delay.toString());
       LOG.info("Creating a class-data archive in {}: later starts will be faster", folder);
-      try {
-        silent(command).start();
-      } catch (IOException noSuchProgram) {
-        silent(dump).start();
-      }
+      DetachedProcess.start(dump, "nice -n " + niceness, ProcessBuilder.Redirect.DISCARD);
     } catch (IOException e) {
       LOG.debug("No class-data archive could be created; servers start without it", e);
     }
@@ -239,7 +229,11 @@ public final class ClassDataArchive {
       return whole.get();
     }
     try {
-      silent(dump("wait")).start().waitFor();
+      dump("wait")
+          .redirectErrorStream(true)
+          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+          .start()
+          .waitFor();
       return find().orElseThrow(this::notMade);
     } catch (IOException e) {
       throw new UncheckedIOException(
@@ -286,26 +280,19 @@ public final class ClassDataArchive {
    * Prepares the folder, and returns the command that creates the archive in it. Its program is
    * part of the server jars, so it has their class path too.
    */
-  private List<String> dump(String turn) throws IOException {
+  private ProcessBuilder dump(String turn) throws IOException {
     Files.createDirectories(folder);
     String classPath = ClassPathOption.of(bundle.classPath(), folder, Path.of(name + ".classpath"));
     List<String> command = new ArrayList<>();
     command.add(ChildLaunch.java().toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m"));
     command.addAll(List.of("-cp", classPath, DUMP));
-    command.addAll(List.of(turn, folder.toString(), name, ChildLaunch.java().toString()));
+    command.addAll(List.of(turn, Long.toString(ProcessHandle.current().pid())));
+    command.addAll(List.of(folder.toString(), name, ChildLaunch.java().toString()));
     command.add(bundle.classList().toString());
     command.addAll(SHARED_OPTIONS);
     command.addAll(List.of("-cp", classPath));
-    return command;
-  }
-
-  private ProcessBuilder silent(List<String> command) {
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     ChildLaunch.restrictEnvironment(builder);
     return builder;
   }

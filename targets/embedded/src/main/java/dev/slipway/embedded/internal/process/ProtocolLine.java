@@ -1,5 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,5 +33,11 @@ public final class ProtocolLine {
   /** Returns the ids of brokers as one field. */
   public static String ids(List<Integer> brokers) {
     return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  /** Writes a line to a process in one piece, so that several threads can send lines. */
+  static void send(Process receiver, String... fields) throws IOException {
+    receiver.getOutputStream().write((of(fields) + "\n").getBytes(StandardCharsets.UTF_8));
+    receiver.getOutputStream().flush();
   }
 }

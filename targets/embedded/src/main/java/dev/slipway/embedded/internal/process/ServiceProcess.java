@@ -108,15 +108,8 @@ public final class ServiceProcess implements AutoCloseable {
   public void run(List<String> command, String healthPath, Duration time) {
     Deadline limit = Deadline.adaptive(time);
     try {
-      process
-          .getOutputStream()
-          .write(
-              (ProtocolLine.of(
-                          Stream.concat(Stream.of("run", "1"), command.stream())
-                              .toArray(String[]::new))
-                      + "\n")
-                  .getBytes(StandardCharsets.UTF_8));
-      process.getOutputStream().flush();
+      ProtocolLine.send(
+          process, Stream.concat(Stream.of("run", "1"), command.stream()).toArray(String[]::new));
     } catch (IOException e) {
       throw failure("has ended");
     }

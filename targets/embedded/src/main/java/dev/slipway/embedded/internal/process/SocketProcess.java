@@ -119,9 +119,11 @@ final class SocketProcess extends Process {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
         ByteBuffer left = ByteBuffer.wrap(bytes, offset, length);
-        while (left.hasRemaining()) {
-          if (channel.write(left) == 0) {
-            Deadline.delay(POLL_INTERVAL);
+        synchronized (channel) {
+          while (left.hasRemaining()) {
+            if (channel.write(left) == 0) {
+              Deadline.delay(POLL_INTERVAL);
+            }
           }
         }
       }

@@ -1,11 +1,7 @@
 package dev.slipway.embedded.internal.process;
 
-import dev.slipway.core.internal.system.OperatingSystem;
 import dev.slipway.embedded.internal.folder.ClusterDirectory;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +11,6 @@ import java.util.OptionalLong;
 /** Launches the warm server, which outlives this JVM and inherits none of its pipes. */
 public final class WarmServerProcess {
   private static final String MAIN_CLASS = "dev.slipway.node.WarmHost";
-
-  /**
-   * Starts a program in the background, and prints its id. The shell ends at once, since a JVM with
-   * a running child delays its exit. In a process group of its own, signals to the build don't
-   * reach the program.
-   */
-  private static final String DETACH =
-      "log=$1; shift; if command -v setsid >/dev/null; then set -- setsid \"$@\"; else set -m; fi; \"$@\" </dev/null >>\"$log\" 2>&1 & echo $!";
 
   private WarmServerProcess() {}
 
@@ -50,30 +38,11 @@ public final class WarmServerProcess {
 
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.path().toFile());
     ChildLaunch.restrictEnvironment(builder);
-    Optional<ProcessHandle> server = start(builder.redirectErrorStream(true), log(folder.path()));
+    // In a session of its own, signals to the build don't reach the server.
+    Optional<ProcessHandle> server =
+        DetachedProcess.start(
+            builder, "setsid", ProcessBuilder.Redirect.appendTo(log(folder.path()).toFile()));
     server.ifPresent(folder::record);
     return server;
-  }
-
-  private static Optional<ProcessHandle> start(ProcessBuilder builder, Path log)
-      throws IOException {
-    if (OperatingSystem.isWindows()) {
-      Process server =
-          builder
-              .redirectInput(new File("NUL"))
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-              .start();
-      return Optional.of(server.toHandle());
-    }
-    builder.command().addAll(0, List.of("/bin/sh", "-c", DETACH, "slipway", log.toString()));
-    Process shell = builder.start();
-    try (BufferedReader output = shell.inputReader(StandardCharsets.UTF_8)) {
-      shell.getOutputStream().close();
-      return output
-          .lines()
-          .filter(line -> line.matches("\\d+"))
-          .findFirst()
-          .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)));
-    }
   }
 }

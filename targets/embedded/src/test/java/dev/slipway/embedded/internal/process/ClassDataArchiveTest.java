@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -239,7 +240,9 @@ class ClassDataArchiveTest {
     deleteReadOnly(file);
     try (OtherJvm requester = OtherJvm.running(ArchiveProgram.class, cache, Duration.ofDays(1))) {
       assertThat(requester.line()).isEqualTo("launched");
-      assertThat(requester.processTree()).hasSize(2);
+      assertThat(requester.processTree())
+          .as("a child would delay the exit")
+          .hasSize(OS.WINDOWS.isCurrentOs() ? 2 : 1);
       assertThat(files()).isEmpty();
     }
 

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.slipway.embedded.OtherJvm;
+import dev.slipway.embedded.TestBundle;
 import dev.slipway.embedded.Until;
+import dev.slipway.embedded.internal.folder.ClusterDirectory;
+import dev.slipway.embedded.internal.folder.UserTempFolder;
 import dev.slipway.testing.Repeat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,6 +94,27 @@ class ParentDeathTest {
       OtherJvm.awaitEndOf(processTree);
       assertThat(parent.process().waitFor()).isZero();
       awaitEmpty(temp);
+    }
+  }
+
+  @Repeat
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "children end after their parent there")
+  void endsChildWithoutWaitingForEndOfExitingParent(@TempDir Path temp) throws Exception {
+    ClusterDirectory folder = ClusterDirectory.temporary("test", UserTempFolder.in(temp, "tester"));
+    try (folder) {
+      Process child =
+          new ChildLaunch("all", TestBundle.get(), folder, "64m", List.of(), failure -> {}).start();
+      Path file = Files.createFile(folder.childTemp().resolve("exiting"));
+
+      ExitNotice.send(child, file);
+      Until.met(() -> child.children().findAny().isPresent());
+      assertThat(folder.path()).exists();
+      Files.delete(file);
+
+      // The pipe is still open.
+      Until.met(() -> !child.isAlive());
+      assertThat(folder.path()).doesNotExist();
     }
   }
 
