@@ -259,9 +259,7 @@ public interface Deployment extends AutoCloseable {
     throw new IllegalStateException(
         "The network of broker "
             + broker
-            + " can't be controlled, since cluster "
-            + plan().name()
-            + " is not an embedded cluster with network faults.\n  fix: use networkFaults() of EmbeddedTarget or ClusterExtension, or @SlipwayCluster(networkFaults = true)");
+            + " can't be controlled, since this is not an embedded cluster with network faults.\n  fix: use networkFaults() of EmbeddedTarget or ClusterExtension, or @SlipwayCluster(networkFaults = true)");
   }
 
   /**

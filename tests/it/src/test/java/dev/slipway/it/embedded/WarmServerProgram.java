@@ -7,6 +7,8 @@ import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.embedded.EmbeddedDeployment;
 import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.embedded.Reuse;
+import dev.slipway.junit5.SlipwayCluster;
+import dev.slipway.testkit.TestTopic;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +17,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** A test run that executes the commands of its standard input, and responds with a line each. */
 final class WarmServerProgram {
@@ -104,6 +111,16 @@ final class WarmServerProgram {
         return clusters.element().broker(0).lastLogLines().toString().replace('\n', ' ');
       }
       case "verify" -> clusters.element().verify().orThrow();
+      case "junit" -> {
+        SummaryGeneratingListener tests = new SummaryGeneratingListener();
+        LauncherFactory.create()
+            .execute(
+                LauncherDiscoveryRequestBuilder.request()
+                    .selectors(DiscoverySelectors.selectClass(Orders.class))
+                    .build(),
+                tests);
+        return tests.getSummary().getTestsSucceededCount() + " passed";
+      }
       case "write-at-exit" -> writeAtExit(clusters.element());
       case "list", "stop" -> Reuse.main(new String[] {command.get(0)});
       default -> throw new IllegalArgumentException(command.toString());
@@ -130,5 +147,15 @@ final class WarmServerProgram {
         kafka.plan().quorum().zookeeperConnect().orElse("none"),
         Boolean.toString(kafka.phases().size() == 1),
         Long.toString(ProcessHandle.current().children().count()));
+  }
+
+  /** A test with all defaults. */
+  @SlipwayCluster
+  static class Orders {
+    @Test
+    void deliversAnOrder(TestTopic<String, String> orders) {
+      orders.send("tea");
+      orders.awaitValues(1);
+    }
   }
 }

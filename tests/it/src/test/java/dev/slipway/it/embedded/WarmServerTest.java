@@ -2,6 +2,7 @@ package dev.slipway.it.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.slipway.core.planning.Planner;
 import dev.slipway.it.embedded.WarmServerRuns.Cluster;
 import dev.slipway.it.embedded.WarmServerRuns.Run;
 import dev.slipway.testing.Clients;
@@ -89,6 +90,20 @@ class WarmServerTest {
     second.execute("verify");
     second.execute("close");
     assertThat(after.folder()).doesNotExist();
+  }
+
+  @Test
+  @Repeat
+  void plansNothingForDefaultTestThatIsRunAgain() throws Exception {
+    assertThat(classesOfDefaultTest("first")).contains(Planner.class.getName() + " ");
+    assertThat(classesOfDefaultTest("second")).doesNotContain(Planner.class.getName() + " ");
+  }
+
+  private String classesOfDefaultTest(String name) throws Exception {
+    Run run = runs.run("-Xlog:class+load:file=" + temp.resolve(name));
+    assertThat(run.ask("junit")).isEqualTo("1 passed");
+    run.exit();
+    return Files.readString(temp.resolve(name));
   }
 
   /** Leaves records, a topic, a group and a setting, and returns the id of the cluster. */
