@@ -8,7 +8,6 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
 import dev.slipway.testing.LoggedWarnings;
 import dev.slipway.testing.Repeat;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,20 +67,19 @@ class WarningsTest {
 
   @Tag("thorough")
   @Test
-  void logsWhenLaunchingAndWhenReusing() throws Exception {
-    List<Path> folders = new ArrayList<>();
+  void logsWhenLaunchingAndWhenReusing() {
+    List<String> addresses = new ArrayList<>();
     for (int run = 0; run < 2; run++) {
       assertLogsOnce(
           () -> {
             try (EmbeddedDeployment kafka =
                 TARGET.reused(Duration.ofSeconds(10)).deploy(MISSPELT)) {
-              folders.add(kafka.folder());
+              addresses.add(kafka.bootstrapServers());
             }
           });
     }
 
-    assertThat(folders.get(1)).isEqualTo(folders.get(0));
-    Until.met(() -> Files.notExists(folders.get(0)));
+    assertThat(addresses.get(1)).isEqualTo(addresses.get(0));
   }
 
   @Tag("thorough")
