@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.model.AclSpec;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.OriginSpec;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.TopicSpec;
 import dev.slipway.core.plan.AclPlan;
@@ -77,7 +78,9 @@ class TwinTest {
   }
 
   private void readPrintAndCompile(ClusterSpec spec, Path temp) throws Exception {
-    try (EmbeddedDeployment kafka = target.deploy(spec)) {
+    // Only copied users may have names that look like placeholders.
+    try (EmbeddedDeployment kafka =
+        target.deploy(spec.toBuilder().origin(OriginSpec.builder().build()).build())) {
       ExistingCluster existing = ExistingCluster.of(kafka.clientSettings()).named(spec.name());
       ClusterDescription read = existing.read();
       SecuritySpec wanted = spec.security().orElseThrow();
