@@ -101,14 +101,14 @@ class SecurityTest {
                         .user("checkout", user -> user.produce("payments")))
             .build();
     EmbeddedTarget target = EmbeddedTarget.create().reused();
-    Path folder;
+    String address;
     try (EmbeddedDeployment first = target.deploy(spec)) {
-      folder = first.folder();
+      address = first.bootstrapServers();
       send(first.clientSettings(), "payments");
     }
     EmbeddedDeployment second = target.deploy(spec);
     try {
-      assertThat(second.folder()).isEqualTo(folder);
+      assertThat(second.bootstrapServers()).isEqualTo(address);
       Permissions.assertWritesOnly("payments", second.clientSettings("checkout"));
     } finally {
       second.delete();
