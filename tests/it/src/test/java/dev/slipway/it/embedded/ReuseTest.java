@@ -15,14 +15,10 @@ import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.testing.Clients;
 import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -126,30 +122,6 @@ class ReuseTest {
 
     try (EmbeddedDeployment kafka = deploy()) {
       assertThat(kafka.bootstrapServers()).isEqualTo(address);
-    }
-  }
-
-  @Test
-  @Repeat
-  void givesUpAddressAfterIdleTimeout() throws Exception {
-    EmbeddedTarget brief = EmbeddedTarget.create().reused(Duration.ofSeconds(2));
-    Path folder;
-    try (EmbeddedDeployment kafka = brief.deploy(spec)) {
-      folder = kafka.folder();
-      // The server is never idle while a run uses it.
-      Thread.sleep(Duration.ofSeconds(3).toMillis());
-      kafka.verify().orThrow();
-    }
-
-    Until.met(() -> hasCluster(folder.resolveSibling("")));
-    Until.met(() -> !hasCluster(folder.resolveSibling("")));
-  }
-
-  private boolean hasCluster(Path parent) throws IOException {
-    try (Stream<Path> files = Files.list(parent)) {
-      return files.anyMatch(file -> String.valueOf(file.getFileName()).startsWith(name));
-    } catch (NoSuchFileException afterLastServer) {
-      return false;
     }
   }
 

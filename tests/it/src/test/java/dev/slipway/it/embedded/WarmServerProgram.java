@@ -13,6 +13,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -99,6 +100,11 @@ final class WarmServerProgram {
       }
       case "program" -> {
         clusters.push(EmbeddedTarget.create().deploy(spec(command.get(1))));
+        return describe(clusters.element());
+      }
+      case "reuse-briefly" -> {
+        clusters.push(
+            EmbeddedTarget.create().reused(Duration.ofSeconds(1)).deploy(spec(command.get(1))));
         return describe(clusters.element());
       }
       case "close" -> clusters.pop().close();

@@ -15,6 +15,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -487,6 +488,21 @@ class WarmServerTest {
     second.execute("close");
     runs.awaitWaiting(after);
     assertThat(second.print("stop")).hasSize(2).allMatch(line -> line.contains("used by 0 runs"));
+    Until.met(() -> runs.servers().isEmpty());
+    assertThat(runs.files()).isEmpty();
+  }
+
+  @Test
+  @Repeat
+  void endsAfterIdleTimeoutOfReusedCluster() throws Exception {
+    Run run = runs.run();
+    run.start("reuse-briefly zookeeper");
+    // The server is never idle while a run uses it.
+    Thread.sleep(Duration.ofSeconds(2).toMillis());
+    run.execute("verify");
+
+    run.execute("close");
+
     Until.met(() -> runs.servers().isEmpty());
     assertThat(runs.files()).isEmpty();
   }
