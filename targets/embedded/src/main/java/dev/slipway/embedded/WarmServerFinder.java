@@ -73,6 +73,9 @@ final class WarmServerFinder {
             // Containers can share a temporary folder, but have their own loopback interfaces.
             link("/proc/self/ns/net"),
             link("/proc/self/ns/mnt"),
+            // The server inherits the limits and the processors of the run that launches it.
+            limits(),
+            Runtime.getRuntime().availableProcessors(),
             System.getProperty("java.home"),
             System.getProperty("java.vm.version"),
             System.getProperty("sun.jnu.encoding"),
@@ -81,6 +84,14 @@ final class WarmServerFinder {
       close();
       throw new UncheckedIOException(
           new IOException("The path of its socket is too long: " + files.socket()));
+    }
+  }
+
+  private static String limits() {
+    try {
+      return Files.readString(Path.of("/proc/self/limits"));
+    } catch (IOException notLinux) {
+      return "";
     }
   }
 

@@ -183,6 +183,23 @@ class WarmServerTest {
     assertUnused(after);
   }
 
+  @Test
+  @Repeat
+  void discardsWaitingClusterWhoseFilesAreDeleted() throws Exception {
+    Run first = runs.run();
+    Run second = runs.run();
+    Cluster before = first.start("deploy zookeeper");
+    first.exit();
+    Path waiting = runs.awaitWaiting(before);
+
+    Files.move(waiting, temp.resolve("moved"));
+
+    Cluster after = second.start("deploy zookeeper");
+
+    assertThat(after.folder()).isNotEqualTo(waiting);
+    use(after);
+  }
+
   private static String address(Path cluster, String listener) throws IOException {
     try (Stream<Path> files = Files.walk(cluster, 2)) {
       Path config =
@@ -291,7 +308,7 @@ class WarmServerTest {
 
   @Test
   @Repeat
-  void isNotSharedWithOtherJdkOrKafka() throws Exception {
+  void isNotSharedWithOtherJdkKafkaOrLimits() throws Exception {
     runs.run().start("deploy kraft");
     Path otherJdk =
         Files.createSymbolicLink(temp.resolve("jdk"), Path.of(System.getProperty("java.home")));
@@ -299,7 +316,9 @@ class WarmServerTest {
     assertThat(runs.run("-Djava.home=" + otherJdk).start("deploy kraft").isInServer()).isTrue();
     assertThat(runs.run().start("deploy kafka4").isInServer()).isTrue();
 
-    assertThat(runs.servers()).hasSize(3);
+    assertThat(runs.run("-XX:ActiveProcessorCount=97").start("deploy kraft").isInServer()).isTrue();
+
+    assertThat(runs.servers()).hasSize(4);
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -262,13 +263,15 @@ final class ChildProtocolClient {
   }
 
   private String unexpectedEnd(int code) {
-    return "%s; last lines of %s: %s"
-        .formatted(child.unexpectedExit(process, code), child.jvmLog(), lastLogLines());
-  }
-
-  private String lastLogLines() {
-    List<String> lines = LogTail.of(child.jvmLog());
-    return String.join(" | ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
+    String exit = child.unexpectedExit(process, code);
+    List<String> lines = Files.exists(child.jvmLog()) ? LogTail.of(child.jvmLog()) : List.of();
+    return lines.isEmpty()
+        ? exit
+        : "%s; last lines of %s: %s"
+            .formatted(
+                exit,
+                child.jvmLog(),
+                String.join(" | ", lines.subList(Math.max(0, lines.size() - 3), lines.size())));
   }
 
   private void failPending() {

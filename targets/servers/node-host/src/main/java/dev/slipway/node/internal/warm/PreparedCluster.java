@@ -145,13 +145,16 @@ final class PreparedCluster {
     return started.join();
   }
 
-  /** Ends the waiting, and checks that all nodes serve and that nobody has connected to them. */
+  /**
+   * Ends the waiting, and checks that all nodes serve, have their files, and have had no client.
+   */
   boolean takeIfUnused() {
     boolean hasWaited = awaitStart() && isWaiting;
     Optional<Contacts> before = whenReady;
     isWaiting = false;
     // The two ends of a node's new connection don't count it at the same moment.
     return hasWaited
+        && recipe.hasFiles()
         && Deadline.adaptive(COUNT_LIMIT)
             .until(
                 CHECK_INTERVAL,

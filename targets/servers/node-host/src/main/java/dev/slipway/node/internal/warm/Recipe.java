@@ -94,6 +94,11 @@ record Recipe(
         heapBytes);
   }
 
+  /** Checks that nobody has deleted the folder or one of its files. */
+  boolean hasFiles() {
+    return files.keySet().stream().map(folder()::resolve).allMatch(Files::exists);
+  }
+
   /** Creates the folder and its files. */
   void writeFiles() throws IOException {
     for (Map.Entry<Path, Optional<String>> file : files.entrySet()) {
