@@ -242,13 +242,11 @@ class DurationsTest {
 
   private static void assertNextRunReusesCluster(Duration limit) {
     EmbeddedTarget reused = EmbeddedTarget.create().reused(limit);
-    Path folder;
-    try (EmbeddedDeployment cluster = reused.deploy(SPEC)) {
-      folder = cluster.folder();
+    String address; try (EmbeddedDeployment cluster = reused.deploy(SPEC)) { address = cluster.bootstrapServers();
     }
 
     EmbeddedDeployment next = reused.deploy(SPEC);
-    assertThat(next.folder()).isEqualTo(folder);
+    assertThat(next.bootstrapServers()).isEqualTo(address);
     next.delete();
   }
 
