@@ -43,12 +43,10 @@ final class KraftInternals {
 
   /**
    * Ends the node's part in the quorum at once. A leader would wait five seconds for a successor.
+   * Kafka 3.3 does wait, since its shutdown fails after this call.
    */
   static void leaveQuorum(KafkaRaftServer server) throws ReflectiveOperationException {
-    KafkaRaftManager<?> raft =
-        KafkaRelease.isAtLeast(3, 4)
-            ? shared(server).raftManager()
-            : (KafkaRaftManager<?>) field(server, "raftManager");
+    KafkaRaftManager<?> raft = KafkaRelease.isAtLeast(3, 4) ? shared(server).raftManager() : null;
     if (raft != null) {
       raft.client().shutdown(0).exceptionally(noSuccessor -> null).join();
     }

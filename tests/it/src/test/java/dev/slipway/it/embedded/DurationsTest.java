@@ -242,7 +242,9 @@ class DurationsTest {
 
   private static void assertNextRunReusesCluster(Duration limit) {
     EmbeddedTarget reused = EmbeddedTarget.create().reused(limit);
-    String address; try (EmbeddedDeployment cluster = reused.deploy(SPEC)) { address = cluster.bootstrapServers();
+    String address;
+    try (EmbeddedDeployment cluster = reused.deploy(SPEC)) {
+      address = cluster.bootstrapServers();
     }
 
     EmbeddedDeployment next = reused.deploy(SPEC);
