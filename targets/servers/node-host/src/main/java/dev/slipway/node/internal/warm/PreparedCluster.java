@@ -146,7 +146,7 @@ final class PreparedCluster {
   }
 
   /**
-   * Ends the waiting, and checks that all nodes serve, have their files, and have had no client.
+   * Ends the waiting, and checks that all nodes serve, have their folders, and have had no client.
    */
   boolean takeIfUnused() {
     boolean hasWaited = awaitStart() && isWaiting;
@@ -154,7 +154,7 @@ final class PreparedCluster {
     isWaiting = false;
     // The two ends of a node's new connection don't count it at the same moment.
     return hasWaited
-        && recipe.hasFiles()
+        && recipe.hasFolders()
         && Deadline.adaptive(COUNT_LIMIT)
             .until(
                 CHECK_INTERVAL,

@@ -94,9 +94,11 @@ record Recipe(
         heapBytes);
   }
 
-  /** Checks that nobody has deleted the folder or one of its files. */
-  boolean hasFiles() {
-    return files.keySet().stream().map(folder()::resolve).allMatch(Files::exists);
+  /** Checks that nobody has deleted a folder. ZooKeeper deletes one of the files at its start. */
+  boolean hasFolders() {
+    return files.entrySet().stream()
+        .filter(file -> file.getValue().isEmpty())
+        .allMatch(file -> Files.isDirectory(folder().resolve(file.getKey())));
   }
 
   /** Creates the folder and its files. */
