@@ -134,6 +134,8 @@ public enum ProblemCode {
   IMAGE_UNTAGGED("PLAN-055", "Image has no tag"),
   /** An image of Kafka whose tag names another version than the specification. */
   IMAGE_OF_OTHER_VERSION("PLAN-056", "Image has another version"),
+  /** Another version of Kafka, in which settings have other defaults. */
+  DEFAULTS_CHANGE("PLAN-057", "Kafka version has other defaults"),
 
   /** An external listener that the mesh doesn't protect. */
   EXPOSURE_BYPASSES_MESH("PLAN-060", "Exposure bypasses the mesh"),

@@ -927,6 +927,14 @@ final class ProblemCases {
             .deployed(kraft("4.3.1"))
             .build());
     add(
+        "upgrade to Kafka 4",
+        ProblemCode.DEFAULTS_CHANGE,
+        kraft("4.3.1"),
+        KubernetesFacts.builder()
+            .clusterId("MkU3OEVBNTcwNTJENDM2Qg")
+            .deployed(kraft("3.9.2"))
+            .build());
+    add(
         "older protocol",
         ProblemCode.VERSION_BEFORE_DATA,
         kafka(k -> k.brokers(3).setting("inter.broker.protocol.version", "3.8")),

@@ -37,7 +37,7 @@ public final class Checks {
     DurabilityChecks.run(inputs, problems);
     quorum.check(problems);
     MetadataModeChecks.run(inputs, problems);
-    UpgradeChecks.run(inputs, problems);
+    UpgradeChecks.run(inputs, brokers, problems);
     VersionChecks.run(inputs, problems);
     ImageChecks.run(inputs, texts, problems);
     SettingChecks.run(inputs, quorum, brokers, problems);

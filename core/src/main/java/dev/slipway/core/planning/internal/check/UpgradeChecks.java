@@ -2,17 +2,31 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.BrokerProtocol;
 import dev.slipway.core.facts.KubernetesFacts;
+import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.model.KafkaSpec;
 import dev.slipway.core.model.PrintableText;
+import dev.slipway.core.plan.BrokerPlan;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
+import java.util.List;
 
-/** Checks that a running cluster isn't downgraded to a version that can't read its metadata. */
+/**
+ * Checks that a running cluster isn't downgraded to a version that can't read its metadata, and
+ * names the defaults that another version changes.
+ */
 final class UpgradeChecks {
   private UpgradeChecks() {}
 
-  static void run(PlanningContext inputs, ProblemList problems) {
+  static void run(PlanningContext inputs, List<BrokerPlan> brokers, ProblemList problems) {
+    if (inputs.former().isPresent() && !brokers.isEmpty()) {
+      ChangedDefaults.between(
+              inputs.former().get().kafka(),
+              inputs.spec().kafka(),
+              brokers.get(0).config().values().keySet())
+          .warning()
+          .ifPresent(problems::add);
+    }
     if (inputs.facts() instanceof KubernetesFacts facts) {
       facts
           .metadataProtocol()

@@ -1,5 +1,6 @@
 package dev.slipway.kubernetes.internal.review;
 
+import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.internal.change.Delta;
 import dev.slipway.core.internal.change.Subject;
 import dev.slipway.core.internal.user.PlannedUsers;
@@ -87,8 +88,18 @@ public final class SpecRisks {
               : RiskCode.CREDENTIALS_REMOVED,
           "security");
     }
+    List<Delta> defaults = new ArrayList<>(ChangedDefaults.between(deployed, next).deltas());
+    // The change of a value that the brokers have had is rated instead.
+    defaults.removeIf(
+        changed ->
+            inKafka.stream()
+                .anyMatch(
+                    own ->
+                        own.subject().equals(changed.subject())
+                            && own.path().equals(changed.path())));
     all.risks.addAll(
-        DeltaRisks.of(Stream.concat(inKafka.stream(), options.stream()).toList(), context));
+        DeltaRisks.of(
+            Stream.of(inKafka, defaults, options).flatMap(List::stream).toList(), context));
     return all.risks;
   }
 

@@ -52,7 +52,7 @@ final class SettingRules {
                           > SettingValues.limit(delta.before(), 1),
               RiskCode.REFUSED_REQUESTS),
           new Rule(
-              "max\\.message\\.bytes|message\\.max\\.bytes",
+              "max\\.message\\.bytes|message\\.max\\.bytes|(log\\.)?message\\.timestamp\\.(after|before|difference)\\.max\\.ms",
               delta -> delta.before().isPresent() && mayFall(delta),
               RiskCode.REFUSED_REQUESTS),
           new Rule(

@@ -1,5 +1,6 @@
 package dev.slipway.strimzi.internal.deploying;
 
+import dev.slipway.core.internal.change.ChangedDefaults;
 import dev.slipway.core.internal.text.ShortList;
 import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.TopicSpec;
@@ -80,6 +81,12 @@ record RunningKafka(
             .map(pod -> pod.getMetadata().getName())
             .collect(Collectors.toSet());
     ClusterPlan running = runningPlan();
+    ChangedDefaults.between(
+            running.spec().kafka().toBuilder().version(upgrade.get().from()).build(),
+            difference.plan().spec().kafka(),
+            difference.plan().brokers().get(0).config().values().keySet())
+        .warning()
+        .ifPresent(warning -> target.skipped().addAll(List.of(warning), tracker));
     connect(
         running,
         brokers ->
