@@ -63,6 +63,7 @@
     <immutables.version>2.12.2</immutables.version>
     <jackson-annotations.version>2.21</jackson-annotations.version>
     <jackson.version>2.21.9</jackson.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- The newest that fits into a ConfigMap. -->
     <jmx-exporter.version>0.20.0</jmx-exporter.version>
@@ -853,7 +854,7 @@
           <dependency>
             <groupId>org.bitbucket.b_c</groupId>
             <artifactId>jose4j</artifactId>
-            <version>0.9.7</version>
+            <version>${jose4j.version}</version>
           </dependency>
         </dependencies>
       </dependencyManagement>

@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
@@ -7,18 +8,17 @@ import java.util.Optional;
 import org.immutables.value.Value;
 
 /**
- * An identity provider whose tokens a listener accepts. Kafka's validator checks the signature, the
- * issuer, the audience and the expiry. The principal is {@code User:oidc:<name>}, so no token can
- * stand for a node, for Slipway, or for a user with other credentials. The principals of each
- * provider but the first also contain its {@linkplain UserSpec#issuer() issuer}.
+ * An identity provider whose tokens a listener accepts. Brokers check the signature, the issuer,
+ * the audience and the expiry. The principal is {@code User:oidc:<name>}, so no token can stand for
+ * a node, for Slipway, or for a user with other credentials. The principals of each provider but
+ * the first also contain its {@linkplain UserSpec#issuer() issuer}.
  *
  * <p>Brokers read the signing keys every five minutes. They also read them for a token that they
  * would refuse, at most every ten seconds. Each broker keeps a copy in its data folder, and starts
  * with that copy while the provider is down. A broker without a copy doesn't start then, so a
  * rolling restart stops at that broker.
  *
- * <p>Brokers need Java 17 or later. An open connection outlasts its token, unless brokers have
- * {@code connections.max.reauth.ms}.
+ * <p>Brokers need Java 17 or later. The scopes of a token have no effect.
  *
  * <p>An embedded cluster uses only a provider at {@code localhost}. In place of any other, it signs
  * a token for each user.
@@ -38,6 +38,17 @@ public abstract class OAuthSpec {
 
   /** The value that the claim {@code aud} must have. */
   @Format(TextFormat.IDENTITY) public abstract String audience();
+
+  /**
+   * The choice to also accept tokens without the claim {@code aud}, such as the access tokens of
+   * Amazon Cognito. Each program that receives such a token can log in with it. If unspecified,
+   * they are refused.
+   */
+  @Value.Default
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean allowMissingAudience() {
+    return false;
+  }
 
   /** The claim with the name of the user. If unspecified, {@code sub}. */
   @Value.Default
@@ -76,6 +87,7 @@ public abstract class OAuthSpec {
         .value("issuer", issuer())
         .value("signingKeys", signingKeys())
         .value("audience", audience())
+        .unless(false, "allowMissingAudience", allowMissingAudience())
         .unless("sub", "userClaim", userClaim())
         .optional("ca", ca())
         .toString();
@@ -91,6 +103,9 @@ public abstract class OAuthSpec {
 
     /** Sets {@link OAuthSpec#audience()}. */
     Builder audience(String audience);
+
+    /** Sets {@link OAuthSpec#allowMissingAudience()}. */
+    Builder allowMissingAudience(boolean allow);
 
     /** Sets {@link OAuthSpec#userClaim()}. */
     Builder userClaim(String claim);

@@ -116,6 +116,7 @@ class SpecCopyTest {
                                 .issuer("https://sso.example.com")
                                 .signingKeys("https://sso.example.com/keys")
                                 .audience("kafka")
+                                .allowMissingAudience(true)
                                 .userClaim("name")
                                 .ca("provider-ca")))
             .build());

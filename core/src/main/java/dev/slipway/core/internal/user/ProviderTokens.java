@@ -13,6 +13,9 @@ public final class ProviderTokens {
   /** The simple name of the callback handler whose principals contain their issuer. */
   public static final String QUALIFYING_HANDLER = "QualifyingTokenHandler";
 
+  /** A second element of a listener's audiences, with which a token may lack that claim. */
+  public static final String NO_AUDIENCE = "none";
+
   private ProviderTokens() {}
 
   /** Returns a handler's name in a child JVM, whose jars are never relocated. */

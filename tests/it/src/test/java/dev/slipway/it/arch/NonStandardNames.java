@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 final class NonStandardNames extends ArchCondition<JavaClass> {
   private static final Pattern WORDS =
       Pattern.compile(
-          "\\b(allotment|ask|asked|audience|belongings|companion|conversation|crossing|door|entrance"
+          "\\b(allotment|ask|asked|(?<!missing |no |requires )audience|belongings|companion"
+              + "|conversation|crossing|door|entrance"
               + "|gate|growth|guest|hear|heard|house|look|machine|marks|needs|notes|outsider|pace"
               + "|party|premises|question|reception|rights|room|round(?! trip)|said|say|sentence"
               + "|stranger|tell|told|visit(?! file| directory| code| method)|ways? in)s?\\b");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.slipway.core.model.Authentication;
 import dev.slipway.core.model.ClusterSpec;
+import dev.slipway.core.model.OAuthSpec;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.Endpoint;
 import dev.slipway.core.plan.ListenerSecurity;
@@ -15,6 +16,7 @@ import dev.slipway.embedded.EmbeddedTarget;
 import dev.slipway.kubernetes.UpdatableTarget;
 import dev.slipway.kubernetes.change.Risk;
 import dev.slipway.testing.Permissions;
+import dev.slipway.testing.Repeat;
 import dev.slipway.testing.Until;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +60,16 @@ class IdentitiesTest {
       assertThat(accepts(kafka, provider.token("billing", Map.of("aud", "mail"), hour)))
           .as("audience")
           .isFalse();
+      assertThat(accepts(kafka, provider.token("billing", Map.of("aud", Optional.empty()), hour)))
+          .as("no audience")
+          .isFalse();
+      assertThat(
+              accepts(kafka, provider.token("billing", Map.of("client", Optional.empty()), hour)))
+          .as("no user")
+          .isFalse();
+      assertThat(accepts(kafka, provider.token("billing", Map.of("scope", ""), hour)))
+          .as("empty scope")
+          .isTrue();
       assertThat(accepts(kafka, provider.token("billing", Map.of(), hour.negated())))
           .as("expiry")
           .isFalse();
@@ -152,6 +165,31 @@ class IdentitiesTest {
       assertThat(topics(kafka.clientSettingsAs("carrier"))).containsOnly("orders");
       assertThatThrownBy(() -> kafka.clientSettingsAs("carrier", "corp"))
           .hasMessageContaining("[edi]");
+    }
+  }
+
+  @Test
+  @Repeat
+  void acceptsTokenWithoutAudienceIfSpecified() throws Exception {
+    try (IdentityProvider provider =
+        new IdentityProvider(InetAddress.getLoopbackAddress(), Optional.empty())) {
+      ClusterSpec strict = withProvider("4.3.1", provider);
+      OAuthSpec lenient =
+          strict.security().orElseThrow().listener("sso").oauth().orElseThrow().toBuilder()
+              .allowMissingAudience(true)
+              .build();
+      try (EmbeddedDeployment kafka =
+          cluster(strict)
+              .secured(security -> security.listener("sso", sso -> sso.oauth(lenient)))
+              .deployTo(EmbeddedTarget.create())) {
+        assertThat(Stream.of(Optional.empty(), IdentityProvider.AUDIENCE, "mail", "none"))
+            .map(
+                audience ->
+                    accepts(
+                        kafka,
+                        provider.token("billing", Map.of("aud", audience), Duration.ofHours(1))))
+            .containsExactly(true, true, false, false);
+      }
     }
   }
 

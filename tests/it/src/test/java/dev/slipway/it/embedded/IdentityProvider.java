@@ -106,11 +106,12 @@ public final class IdentityProvider implements AutoCloseable {
     return token(user, Map.of(), Duration.ofHours(1));
   }
 
-  /** Returns a token in which some claims are replaced. */
+  /** Returns a token in which some claims are replaced. An empty Optional removes a claim. */
   public String token(String user, Map<String, Object> replaced, Duration validity) {
     Map<String, Object> claims =
         new HashMap<>(Map.of("iss", ISSUER, "aud", AUDIENCE, "sub", "7f3a", "client", user));
     claims.putAll(replaced);
+    claims.values().removeIf(Optional.empty()::equals);
     return server.getConfig().getTokenProvider().jwt(claims, validity, "default").serialize();
   }
 

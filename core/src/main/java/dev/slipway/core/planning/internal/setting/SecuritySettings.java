@@ -203,7 +203,8 @@ public final class SecuritySettings {
         .topology(prefix + "sasl.oauthbearer.expected.issuer", provider.issuer(), TOKENS)
         .topology(
             prefix + "sasl.oauthbearer.expected.audience",
-            provider.audience(),
+            provider.audience()
+                + (provider.allowMissingAudience() ? "," + ProviderTokens.NO_AUDIENCE : ""),
             "tokens for other programs are refused")
         .topology(prefix + "sasl.oauthbearer.sub.claim.name", provider.userClaim(), TOKENS);
     if (provider.ca().isPresent() && !isEmbedded) {

@@ -13,12 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.lang.JoseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a validator with the current keys of an identity provider, and a copy of them on the
- * broker's volume. By itself, Kafka ends a broker that can't read the keys at its start (3.9.2,
+ * Keeps the current keys of an identity provider, and a copy of them on the broker's volume. By
+ * itself, Kafka ends a broker that can't read the keys at its start (3.9.2,
  * RefreshingHttpsJwks.init).
  */
 final class ProviderKeys implements AutoCloseable {
@@ -32,7 +33,6 @@ final class ProviderKeys implements AutoCloseable {
   private static final long WAIT_SECONDS = 1;
 
   private final KeySource source;
-  private final KafkaValidators validators;
   private final AtomicBoolean isPaused = new AtomicBoolean();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -41,12 +41,11 @@ final class ProviderKeys implements AutoCloseable {
             created.setDaemon(true);
             return created;
           });
-  private volatile @Nullable AuthenticateCallbackHandler validator;
-  private volatile @Nullable String keys;
+  private volatile @Nullable JsonWebKeySet keys;
+  private volatile @Nullable String text;
 
-  private ProviderKeys(KeySource source, KafkaValidators validators) {
+  private ProviderKeys(KeySource source) {
     this.source = source;
-    this.validators = validators;
   }
 
   /**
@@ -56,8 +55,8 @@ final class ProviderKeys implements AutoCloseable {
    *     would refuse all clients of the provider
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
-  static ProviderKeys open(KeySource source, KafkaValidators validators) {
-    ProviderKeys opened = new ProviderKeys(source, validators);
+  static ProviderKeys open(KeySource source) {
+    ProviderKeys opened = new ProviderKeys(source);
     boolean hasCopy = opened.loadCopy();
     try {
       if (!hasCopy) {
@@ -78,8 +77,8 @@ final class ProviderKeys implements AutoCloseable {
     return opened;
   }
 
-  AuthenticateCallbackHandler validator() {
-    return Objects.requireNonNull(validator);
+  JsonWebKeySet current() {
+    return Objects.requireNonNull(keys);
   }
 
   /** Reads the keys again unless that was done lately, and returns whether it has ended in time. */
@@ -108,8 +107,8 @@ final class ProviderKeys implements AutoCloseable {
   private boolean loadCopy() {
     try {
       String copy = Files.readString(source.copy());
-      validator = validators.of(source.copy());
-      keys = copy;
+      keys = parse(copy);
+      text = copy;
       return true;
     } catch (IOException | RuntimeException missingOrDamaged) {
       return false;
@@ -132,15 +131,12 @@ final class ProviderKeys implements AutoCloseable {
     }
   }
 
-  /** Replaces the copy and the validator, if Kafka accepts the keys. */
+  /** Replaces the keys and their copy, if the text is a key set. */
   private void load(String read) throws IOException {
-    if (read.equals(keys)) {
+    if (read.equals(text)) {
       return;
     }
-    // Kafka never forgets a validator, so the usual error pages don't get one.
-    if (!read.contains("\"keys\"")) {
-      throw new IOException("The response is no JSON Web Key Set.");
-    }
+    JsonWebKeySet parsed = parse(read);
     // The network threads of a broker share its copy.
     synchronized (ProviderKeys.class) {
       Path next =
@@ -150,11 +146,17 @@ final class ProviderKeys implements AutoCloseable {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.SYNC);
-      validators.of(next).close();
       Files.move(next, source.copy(), StandardCopyOption.ATOMIC_MOVE);
-      // The former validator may be in use, and has nothing to close.
-      validator = validators.of(source.copy());
-      keys = read;
+      keys = parsed;
+      text = read;
+    }
+  }
+
+  private static JsonWebKeySet parse(String json) throws IOException {
+    try {
+      return new JsonWebKeySet(json);
+    } catch (JoseException e) {
+      throw new IOException("The response is no JSON Web Key Set.", e);
     }
   }
 
@@ -162,6 +164,5 @@ final class ProviderKeys implements AutoCloseable {
   public void close() {
     thread.shutdownNow();
     StaleKeysMetric.clear(this);
-    validator().close();
   }
 }

@@ -1,7 +1,6 @@
 package dev.slipway.verify.internal.token;
 
 import dev.slipway.core.internal.text.Principals;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,17 +8,21 @@ import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
-import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerExtensionsValidatorCallback;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback;
+import org.jose4j.jwt.MalformedClaimException;
+import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates tokens with Kafka's validator, and puts a prefix before the name of the user. Kafka
- * would give a token with the name of a super user all permissions.
+ * Validates tokens, and puts a prefix before the name of the user. Kafka would give a token with
+ * the name of a super user all permissions.
  */
 public class ProviderTokenHandler implements AuthenticateCallbackHandler {
+  private static final System.Logger LOG = System.getLogger(ProviderTokenHandler.class.getName());
+
   private @Nullable ProviderKeys keys;
-  private String prefix = "";
+  private @Nullable TokenRules rules;
 
   /** Creates a handler; called by Kafka for each network thread of a listener. */
   public ProviderTokenHandler() {}
@@ -27,9 +30,8 @@ public class ProviderTokenHandler implements AuthenticateCallbackHandler {
   @Override
   public void configure(
       Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> login) {
-    prefix = prefix(settings);
-    keys =
-        ProviderKeys.open(new KeySource(settings), new KafkaValidators(settings, mechanism, login));
+    rules = TokenRules.of(settings, prefix(settings));
+    keys = ProviderKeys.open(new KeySource(settings));
   }
 
   /** Returns the beginning of the principals of a listener with these settings. */
@@ -39,30 +41,37 @@ public class ProviderTokenHandler implements AuthenticateCallbackHandler {
   }
 
   @Override
-  public void handle(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
-    ProviderKeys provider = Objects.requireNonNull(keys, "not configured");
+  public void handle(Callback[] callbacks) throws UnsupportedCallbackException {
     for (Callback callback : callbacks) {
       if (callback instanceof OAuthBearerValidatorCallback asked) {
-        OAuthBearerToken token = validate(provider, asked.tokenValue());
-        if (token == null && provider.refresh()) {
-          token = validate(provider, asked.tokenValue());
-        }
-        if (token == null) {
-          asked.error("invalid_token", null, null);
-        } else {
-          asked.token(new PrefixedToken(prefix, token));
-        }
+        respond(asked);
+      } else if (callback instanceof OAuthBearerExtensionsValidatorCallback extensions) {
+        extensions.inputExtensions().map().keySet().forEach(extensions::valid);
       } else {
-        provider.validator().handle(new Callback[] {callback});
+        throw new UnsupportedCallbackException(callback);
       }
     }
   }
 
-  private static @Nullable OAuthBearerToken validate(ProviderKeys provider, String token)
-      throws IOException, UnsupportedCallbackException {
-    OAuthBearerValidatorCallback callback = new OAuthBearerValidatorCallback(token);
-    provider.validator().handle(new Callback[] {callback});
-    return callback.token();
+  private void respond(OAuthBearerValidatorCallback asked) {
+    ProviderKeys provider = Objects.requireNonNull(keys, "not configured");
+    String token = asked.tokenValue();
+    try {
+      asked.token(Objects.requireNonNull(rules).check(token, provider.current()));
+    } catch (InvalidJwtException | MalformedClaimException e) {
+      // The provider may have a new key. The next refresh is refused for some seconds.
+      if (provider.refresh()) {
+        respond(asked);
+      } else {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "A token is refused: {0}",
+            String.valueOf(e.getMessage())
+                .replace(token, "(hidden)")
+                .replaceAll("\\p{Cntrl}", " "));
+        asked.error("invalid_token", null, null);
+      }
+    }
   }
 
   @Override

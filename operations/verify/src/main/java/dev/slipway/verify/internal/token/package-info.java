@@ -1,6 +1,6 @@
 /**
- * Validates the tokens of an identity provider in a broker. These classes need only the JDK and
- * Kafka's client library, and have no nested classes, since Slipway copies their files.
+ * Validates the tokens of an identity provider in a broker. These classes need only the JDK and the
+ * libraries of a broker, and have no nested classes, since Slipway copies their files.
  */
 @API(
     status = API.Status.INTERNAL,

@@ -97,12 +97,11 @@ public final class NodeAgent {
   /** The classes that validate the tokens of an identity provider. */
   static final List<String> TOKEN_CLASSES =
       List.of(
-          "AllowedUrls",
-          "KafkaValidators",
           "KeySource",
-          "PrefixedToken",
           "ProviderKeys",
           "StaleKeysMetric",
+          "TokenRules",
+          "ValidToken",
           ProviderTokens.HANDLER,
           ProviderTokens.QUALIFYING_HANDLER);
 

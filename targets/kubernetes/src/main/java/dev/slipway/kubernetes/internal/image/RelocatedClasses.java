@@ -23,12 +23,13 @@ final class RelocatedClasses {
 
   /** Returns the same bytes if nothing was relocated. */
   static byte[] restore(byte[] classFile) throws IOException {
-    // A relocation rewrites these two constants as it rewrites the class file.
+    // A relocation rewrites these constants as it rewrites the class file.
     return replaceTexts(
         classFile,
         text ->
             text.replace("org/apache/kafka/", path("kafka"))
-                .replace("org/apache/log4j/", path("log4j")));
+                .replace("org/apache/log4j/", path("log4j"))
+                .replace("org/jose4j/", String.join("/", "org", "jose4j", "")));
   }
 
   private static String path(String project) {

@@ -4,51 +4,57 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.slipway.testing.Until;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import javax.management.JMException;
 import javax.management.ObjectName;
-import javax.security.auth.login.AppConfigurationEntry;
-import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the metric of a broker that can't read the signing keys. */
+/** Tests how a broker keeps the signing keys, and its metric if it can't read them. */
 class ProviderKeysTest {
   @TempDir private Path folder;
 
   @Test
   void reportsTimeSinceWhichKeysCannotBeRead() throws Exception {
     Path published = Files.writeString(folder.resolve("keys.json"), "{\"keys\": []}");
-    Map<String, Object> settings =
-        new HashMap<>(
-            new ConfigDef()
-                .withClientSaslSupport()
-                .parse(Map.of(KeySource.URL, published.toUri().toString())));
-    settings.put("log.dirs", folder.toString());
-    KafkaValidators validators =
-        new KafkaValidators(
-            settings,
-            "OAUTHBEARER",
-            List.of(
-                new AppConfigurationEntry(
-                    "unused", AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, Map.of())));
-    ProviderKeys.open(new KeySource(settings), validators).close();
+    Map<String, Object> settings = settings(published);
+    ProviderKeys.open(new KeySource(settings)).close();
     assertThat(metric()).isZero();
 
     Files.delete(published);
     long before = Instant.now().getEpochSecond();
-    try (ProviderKeys keys = ProviderKeys.open(new KeySource(settings), validators)) {
+    try (ProviderKeys keys = ProviderKeys.open(new KeySource(settings))) {
       Until.met(() -> metric() >= before);
 
       Files.writeString(published, "{\"keys\": []}");
       Until.met(() -> keys.refresh() || metric() == 0);
       assertThat(metric()).isZero();
     }
+  }
+
+  @Test
+  void forgetsFormerKeys() throws Exception {
+    Path published = Files.writeString(folder.resolve("keys.json"), "{\"keys\": []}");
+    try (ProviderKeys keys = ProviderKeys.open(new KeySource(settings(published)))) {
+      WeakReference<Object> former = new WeakReference<>(keys.current());
+
+      Files.writeString(published, "{\"keys\": [], \"time\": 2}");
+
+      Until.met(
+          () -> {
+            keys.refresh();
+            System.gc();
+            return former.refersTo(null);
+          });
+    }
+  }
+
+  private Map<String, Object> settings(Path published) {
+    return Map.of(KeySource.URL, published.toUri().toString(), "log.dirs", folder.toString());
   }
 
   private static long metric() throws JMException {
