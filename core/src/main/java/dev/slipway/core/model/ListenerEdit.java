@@ -38,6 +38,9 @@ final class ListenerEdit {
             ? after.clientCa()
             : changed(before, after, ListenerSecuritySpec::clientCa))
         .ifPresent(result::clientCa);
+    result.issuingCaOnly(
+        after.issuingCaOnly()
+            && (fits(way, Authentication.EXTERNAL_TLS) || !before.issuingCaOnly()));
     (fits(way, Authentication.OAUTH)
             ? after.oauth()
             : changed(before, after, ListenerSecuritySpec::oauth))

@@ -1,5 +1,6 @@
 package dev.slipway.core.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.slipway.core.style.SpecStyle;
@@ -76,6 +77,17 @@ public abstract class ListenerSecuritySpec {
    */
   @Format(TextFormat.OBJECT_NAME) public abstract Optional<String> clientCa();
 
+  /**
+   * The choice to trust only the first certificate in the key {@code tls.crt} of the Secret {@link
+   * #clientCa()}. In cert-manager's Secret of an intermediate CA, {@code ca.crt} is the root, which
+   * also admits the clients of all other CAs below it. If unspecified, {@code ca.crt} is trusted.
+   */
+  @Value.Default
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean issuingCaOnly() {
+    return false;
+  }
+
   /** The identity provider whose tokens the listener accepts. If unspecified, none. */
   public abstract Optional<OAuthSpec> oauth();
 
@@ -111,6 +123,7 @@ public abstract class ListenerSecuritySpec {
         .optional("clusterIssuer", clusterIssuer())
         .list("hosts", hosts())
         .optional("clientCa", clientCa())
+        .unless(false, "issuingCaOnly", issuingCaOnly())
         .optional("oauth", oauth())
         .toString();
   }
@@ -140,6 +153,9 @@ public abstract class ListenerSecuritySpec {
 
     /** Sets {@link ListenerSecuritySpec#clientCa()}. */
     Builder clientCa(String secretName);
+
+    /** Sets {@link ListenerSecuritySpec#issuingCaOnly()}. */
+    Builder issuingCaOnly(boolean only);
 
     /** Sets {@link ListenerSecuritySpec#oauth()}. */
     Builder oauth(OAuthSpec provider);

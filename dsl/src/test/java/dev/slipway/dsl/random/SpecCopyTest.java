@@ -106,7 +106,7 @@ class SpecCopyTest {
             .quota(quota -> quota.ip("192.0.2.1").limit("connection_creation_rate", "10"))
             .quota(quota -> quota.ip("192.0.2.2").limit("connection_creation_rate", "20"))
             .listener("client", listener -> listener.issuer("company").host("kafka.example.com"))
-            .listener("corp", listener -> listener.clientCa("company-ca"))
+            .listener("corp", listener -> listener.clientCa("company-ca").issuingCaOnly(true))
             .listener(
                 "sso",
                 listener ->

@@ -92,6 +92,9 @@ class OptionCoverageTest {
   /** Options that only Strimzi 1.x has, which {@link HostNamesTest} shows. */
   private static final Set<String> OF_LATER_VERSIONS = Set.of("TlsPassthrough.sectionName");
 
+  /** Options that the plan accepts only together with one that is refused. */
+  private static final Set<String> OF_REFUSED = Set.of("ListenerSecuritySpec.issuingCaOnly");
+
   private static final SpecJson JSON = SpecJson.create();
 
   private final Set<String> effective = new TreeSet<>(OF_DEPLOYMENTS);
@@ -123,7 +126,9 @@ class OptionCoverageTest {
                 .secured(
                     security ->
                         security
-                            .listener("corp", listener -> listener.clientCa("company-ca"))
+                            .listener(
+                                "corp",
+                                listener -> listener.clientCa("company-ca").issuingCaOnly(true))
                             .listener(
                                 "sso",
                                 listener ->
@@ -199,6 +204,7 @@ class OptionCoverageTest {
         .contains("ResourcesSpec.heap", "Persistent.storageClass", "LoadBalancerPerBroker.local");
     all.removeAll(effective);
     all.removeAll(OF_LATER_VERSIONS);
+    all.removeAll(OF_REFUSED);
     assertThat(all)
         .as("options without effect: map or refuse them, and add them to Specs")
         .isEmpty();

@@ -34,7 +34,9 @@ public final class Principals {
   /** Returns the subject of a certificate as Kafka spells it; empty if the text is none. */
   public static Optional<String> distinguishedName(String subject) {
     try {
-      return Optional.of(new X500Principal(subject).getName()).filter(name -> !name.isEmpty());
+      // In a certificate, the values of one attribute set are sorted by their encoding.
+      byte[] encoded = new X500Principal(subject).getEncoded();
+      return Optional.of(new X500Principal(encoded).getName()).filter(name -> !name.isEmpty());
     } catch (IllegalArgumentException malformed) {
       return Optional.empty();
     }

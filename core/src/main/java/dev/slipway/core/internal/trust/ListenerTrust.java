@@ -37,6 +37,20 @@ public final class ListenerTrust {
   }
 
   /**
+   * Returns the first certificate of a chain, without the CAs above it.
+   *
+   * @throws IllegalArgumentException if that is no CA
+   */
+  public static String issuingCa(String chain) {
+    X509Certificate first = Pem.certificates(bundle(chain)).get(0);
+    if (first.getBasicConstraints() < 0) {
+      throw new IllegalArgumentException(
+          "the first certificate is " + first.getSubjectX500Principal() + " (expected: a CA)");
+    }
+    return Pem.text(first);
+  }
+
+  /**
    * Returns the content of the file. It is the existing one if that has the same CAs.
    *
    * @param ofNodes the CAs of the nodes

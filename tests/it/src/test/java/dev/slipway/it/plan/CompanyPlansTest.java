@@ -274,6 +274,12 @@ class CompanyPlansTest {
             security -> security.user("billing", user -> user.subject("CN=billing"))),
         mistake("RFC2253", security -> security.user("billing", user -> user.subject("slipway"))),
         mistake(
+            "write CN=billing,O=Acme",
+            security -> security.user("billing", user -> user.subject("O = Acme, CN = billing"))),
+        mistake(
+            "lacks clientCa(...), whose",
+            security -> security.listener("local", listener -> listener.issuingCaOnly(true))),
+        mistake(
             "is reserved",
             security -> security.user("billing", user -> user.subject("cn = slipway-node"))),
         mistake(

@@ -2,9 +2,12 @@ package dev.slipway.core.planning.internal.check;
 
 import dev.slipway.core.facts.KubernetesFacts;
 import dev.slipway.core.internal.text.Principals;
+import dev.slipway.core.internal.text.PrintedSubject;
 import dev.slipway.core.model.Authentication;
+import dev.slipway.core.model.ClusterSpec;
 import dev.slipway.core.model.ListenerSecuritySpec;
 import dev.slipway.core.model.OAuthSpec;
+import dev.slipway.core.model.PrintableText;
 import dev.slipway.core.model.SecuritySpec;
 import dev.slipway.core.model.UserSpec;
 import dev.slipway.core.plan.ListenerPlan;
@@ -13,6 +16,7 @@ import dev.slipway.core.planning.internal.input.ListenerProtocols;
 import dev.slipway.core.planning.internal.input.PlanningContext;
 import dev.slipway.core.planning.internal.input.ProblemList;
 import dev.slipway.core.problem.ProblemCode;
+import dev.slipway.core.problem.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -53,6 +57,14 @@ final class IdentityChecks {
     checkOption(
         place, "clientCa", listener.clientCa().isPresent(), Authentication.EXTERNAL_TLS, way);
     checkOption(place, "oauth", listener.oauth().isPresent(), Authentication.OAUTH, way);
+    if (listener.issuingCaOnly() && listener.clientCa().isEmpty()) {
+      problems.error(
+          ProblemCode.LISTENER_SECURITY,
+          place + "issuingCaOnly",
+          true,
+          "The listener lacks clientCa(...), whose Secret has the issuing CA.",
+          "add clientCa(...) to the listener");
+    }
     listener.oauth().ifPresent(provider -> checkProvider(place + "oauth.", provider));
     if (listener.clientCa().isPresent()
         && inputs.facts() instanceof KubernetesFacts
@@ -157,13 +169,27 @@ final class IdentityChecks {
 
   private void checkSubject(String place, String subject) {
     Optional<String> name = Principals.distinguishedName(subject);
-    if (name.isEmpty()) {
+    Optional<String> respelled = PrintedSubject.rightSpelling(subject);
+    if (respelled.isPresent()) {
+      // A certificate can also have the order of a stored subject.
+      boolean isStored =
+          inputs.former().flatMap(ClusterSpec::security).stream()
+              .flatMap(security -> security.users().stream())
+              .anyMatch(user -> user.subject().equals(Optional.of(subject)));
+      problems.add(
+          isStored ? Severity.WARNING : Severity.ERROR,
+          ProblemCode.USER_INVALID,
+          place,
+          subject,
+          "The subject has the form that openssl prints without options, which reverses its attributes.",
+          "write " + PrintableText.of(respelled.get()));
+    } else if (name.isEmpty()) {
       problems.error(
           ProblemCode.USER_INVALID,
           place,
           subject,
           "the subject of a certificate, such as CN=billing,O=Acme",
-          "write it as 'openssl x509 -noout -subject -nameopt RFC2253' prints it; for the name in a token, add authentication(OAUTH)");
+          "write what 'openssl x509 -noout -subject -nameopt RFC2253,oid,dump_all' prints after 'subject='; for the name in a token, add authentication(OAUTH)");
     } else if (List.of("CN=" + MutualTls.ADMIN, "CN=" + MutualTls.NODES).contains(name.get())) {
       problems.error(
           ProblemCode.USER_INVALID,

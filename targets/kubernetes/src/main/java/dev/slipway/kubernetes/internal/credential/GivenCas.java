@@ -15,6 +15,8 @@ import java.util.function.UnaryOperator;
 
 /** Reads the CAs that listeners trust for their clients and identity providers from Secrets. */
 record GivenCas(KubernetesClient client, SecurityPlan plan, String namespace) {
+  private static final String CHAIN = "tls.crt";
+
   /**
    * Returns the files of the listeners.
    *
@@ -34,27 +36,33 @@ record GivenCas(KubernetesClient client, SecurityPlan plan, String namespace) {
                       file,
                       read(
                           secret,
+                          options.issuingCaOnly() ? CHAIN : Credentials.CLIENT_TRUST,
                           listener,
                           cas ->
                               ListenerTrust.file(
-                                  cas,
+                                  options.issuingCaOnly() ? ListenerTrust.issuingCa(cas) : cas,
                                   issued.find(SecurityPlan.NODE_CAS).orElse(""),
                                   stored.find(file)))));
       options
           .oauth()
           .flatMap(OAuthSpec::ca)
-          .ifPresent(secret -> files.put(file, read(secret, listener, ListenerTrust::bundle)));
+          .ifPresent(
+              secret ->
+                  files.put(
+                      file,
+                      read(secret, Credentials.CLIENT_TRUST, listener, ListenerTrust::bundle)));
     }
     return files;
   }
 
-  private String read(String name, ListenerPlan listener, UnaryOperator<String> toFile) {
+  private String read(
+      String name, String key, ListenerPlan listener, UnaryOperator<String> toFile) {
     Map<String, String> secret =
         CredentialStore.texts(client.secrets().inNamespace(namespace).withName(name).get());
-    String cas = secret.get(Credentials.CLIENT_TRUST);
+    String cas = secret.get(key);
     try {
       if (cas == null) {
-        throw new IllegalArgumentException(SecretKeys.describe(secret) + ". It must have ca.crt");
+        throw new IllegalArgumentException(SecretKeys.describe(secret) + ". It must have " + key);
       }
       return toFile.apply(cas);
     } catch (IllegalArgumentException e) {

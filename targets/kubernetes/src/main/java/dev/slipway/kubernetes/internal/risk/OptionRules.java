@@ -33,6 +33,8 @@ final class OptionRules {
   private static final String USER = "security\\.users\\[[^]]*]";
   private static final String IDENTITIES = "security\\.listeners\\[[^]]*]\\.(clientCa|oauth\\..*)";
 
+  private static final String ISSUING_CA = "security\\.listeners\\[[^]]*]\\.issuingCaOnly";
+
   private static final List<Rule> RULES =
       List.of(
           rule(
@@ -106,6 +108,8 @@ final class OptionRules {
               "security\\.allowAnonymous",
               delta -> !becomesTrue(delta),
               RiskCode.OTHER_CREDENTIALS),
+          rule(ISSUING_CA, OptionRules::becomesTrue, RiskCode.OTHER_CREDENTIALS),
+          rule(ISSUING_CA, delta -> !becomesTrue(delta), RiskCode.WIDER_ACCESS),
           rule(IDENTITIES, OptionRules::wasSet, RiskCode.OTHER_CREDENTIALS),
           // Whoever controls the CA or the provider can act as each of its users.
           rule(IDENTITIES, delta -> delta.after().isPresent(), RiskCode.WIDER_ACCESS),
