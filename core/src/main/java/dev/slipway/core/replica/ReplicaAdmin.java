@@ -83,7 +83,8 @@ public interface ReplicaAdmin {
    * of each partition its leader. Returns when all replicas are in place, including those that were
    * being moved before. A topic that is deleted meanwhile is skipped.
    *
-   * @param left receives the number of partitions that are still being moved, whenever it changes
+   * @param limit the longest time in which no partition arrives and the remaining bytes don't fall
+   * @param left receives the number of partitions that are still being moved, after each progress
    * @throws IllegalStateException if the brokers refuse, or the time limit has passed; moves that
    *     have begun continue
    */

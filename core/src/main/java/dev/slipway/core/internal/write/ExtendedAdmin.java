@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The further methods of the {@link ClusterAdmin} in {@code slipway-verify}. */
 public interface ExtendedAdmin {
@@ -50,7 +51,7 @@ public interface ExtendedAdmin {
   /**
    * Returns when no partition of these topics is being reassigned.
    *
-   * @param limit the time limit for the next partition
+   * @param limit the longest time without progress
    * @throws IllegalStateException if the limit passes, or the brokers don't respond
    */
   void awaitMoves(Set<String> topics, Duration limit);
@@ -77,4 +78,21 @@ public interface ExtendedAdmin {
    * @throws IllegalStateException if any of this can't be read
    */
   List<PartitionSync> partitionsInSync(boolean withSizes);
+
+  /**
+   * Reads the sizes of all replicas, and the running reassignments.
+   *
+   * @throws IllegalStateException if the controller doesn't respond
+   */
+  ReplicaSizes replicaSizes();
+
+  /**
+   * Cancels running reassignments. One goes on if a former replica is down, or if the partition
+   * needs a new replica that is in sync.
+   *
+   * @param which selects the partitions, each with its new replicas
+   * @return the topics of the selected reassignments that go on
+   * @throws IllegalStateException if the brokers refuse or don't respond
+   */
+  Set<String> cancelMoves(Predicate<PartitionReplicas> which);
 }

@@ -213,7 +213,8 @@ record Announcements(
   private boolean followsFromStep(Write write) {
     return switch (write.resource()) {
       case "topic" ->
-          (write.detail().equals("replicas") && hasStep(Step.Kind.DRAIN))
+          (write.detail().equals("replicas")
+                  && (hasStep(Step.Kind.DRAIN) || has(Action.REMOVE, "Reassignments", "")))
               || (write.request().equals("createTopics") && lacks("topics"));
       // The way back from TLS first completes the begun stage, which adds the users.
       case "user" ->

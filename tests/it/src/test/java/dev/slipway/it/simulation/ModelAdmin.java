@@ -98,6 +98,7 @@ import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.apache.kafka.common.errors.ResourceNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -444,8 +445,15 @@ final class ModelAdmin {
   }
 
   private void reassign(TopicPartition key, Optional<NewPartitionReassignment> request) {
-    List<Integer> target = request.orElseThrow().targetReplicas();
     TopicModel.Partition partition = partition(key);
+    if (request.isEmpty()) {
+      if (partition.target.isEmpty()) {
+        throw new NoReassignmentInProgressException(key.toString());
+      }
+      partition.cancelReassignment();
+      return;
+    }
+    List<Integer> target = request.get().targetReplicas();
     if (!partition.replicas.containsAll(target)
         && !target.stream()
             .allMatch(
@@ -793,7 +801,9 @@ final class ModelAdmin {
               .forEach(
                   number ->
                       replicas.put(
-                          new TopicPartition(topic, number), new ReplicaInfo(bytes, 0, false)));
+                          new TopicPartition(topic, number),
+                          new ReplicaInfo(
+                              partitions.get(number).lacksRecords(broker) ? 0 : bytes, 0, false)));
         });
     return Map.of("/data", new LogDirDescription(null, replicas));
   }

@@ -37,6 +37,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -257,6 +258,17 @@ class ModelContractTest {
                         List.of(new PartitionReplicas("moved", 0, List.of(1, 0), 0)),
                         LIMIT,
                         left -> {})),
+        Map.entry(
+            "cancel a finished move",
+            brokers -> {
+              KafkaRequests kafka = KafkaRequests.of(brokers.admin);
+              kafka.await(
+                  brokers
+                      .admin
+                      .alterPartitionReassignments(
+                          Map.of(new TopicPartition("moved", 0), Optional.empty()))
+                      .all());
+            }),
         request(
             "move to nowhere",
             admin ->

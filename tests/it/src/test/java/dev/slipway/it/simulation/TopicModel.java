@@ -95,6 +95,18 @@ final class TopicModel {
       ends.keySet().retainAll(replicas);
     }
 
+    void cancelReassignment() {
+      reassign(replicas.stream().filter(broker -> !adding.contains(broker)).toList());
+      target.clear();
+      leader = inSync.contains(leader) ? leader : -1;
+      elect(inSync);
+    }
+
+    /** Checks whether a broker has yet to copy a replica that a reassignment adds. */
+    boolean lacksRecords(int broker) {
+      return adding.contains(broker) && !inSync.contains(broker);
+    }
+
     List<Integer> removing() {
       return replicas.stream().filter(broker -> !target.contains(broker)).toList();
     }

@@ -14,6 +14,7 @@ import dev.slipway.kubernetes.KubernetesTarget;
 import dev.slipway.kubernetes.change.Changes;
 import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Risk;
+import dev.slipway.kubernetes.change.Step;
 import dev.slipway.testing.ApiServerExtension;
 import dev.slipway.testing.Until;
 import java.time.Duration;
@@ -102,7 +103,11 @@ class VolumeMoveSimulationTest {
                     Risk.Kind.DELETES_DATA))
         .satisfies(hasCode(FailureCode.UNSUPPORTED_CHANGE));
     assertThat(refused.parts).allMatch(Write::isOfLease);
+    simulation.change("records", () -> simulation.kafka.sizes.put("audit", 10L << 20));
     Changes changes = target.diff(after);
+    assertThat(changes.steps())
+        .extracting(Step::title)
+        .contains("replace the volumes of brokers, copying about 30 MiB");
 
     Announcements announced = Announcements.of(changes, simulation, List.of());
     Caller caller = new Caller(simulation);
@@ -240,14 +245,16 @@ class VolumeMoveSimulationTest {
   void keepsVolumeIfOthersLackSpaceForSingleReplica() {
     target.deploy(before).close();
     createSingleReplica(1);
-    simulation.change("records", () -> simulation.kafka.sizes.put("single", 900L << 20));
+    simulation.change(
+        "records",
+        () -> simulation.kafka.sizes.putAll(Map.of("single", 700L << 20, "audit", 325L << 20)));
     ClusterSpec larger =
         cluster(before)
             .kafka(kafka -> kafka.storage(persistent("9Gi", KubernetesModel.FIXED_CLASS)))
             .build();
 
     assertThatThrownBy(() -> target.deleteEmptiedVolumes().deploy(larger))
-        .hasMessageContaining("may lack the space");
+        .hasMessageContaining("with second replicas of single, broker");
     assertThat(single().replicas).containsExactly(1);
   }
 

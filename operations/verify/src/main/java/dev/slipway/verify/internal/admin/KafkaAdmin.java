@@ -10,6 +10,7 @@ import dev.slipway.core.internal.version.StoredSettings;
 import dev.slipway.core.internal.write.ExtendedAdmin;
 import dev.slipway.core.internal.write.KafkaAdmission;
 import dev.slipway.core.internal.write.PartitionSync;
+import dev.slipway.core.internal.write.ReplicaSizes;
 import dev.slipway.core.model.SaslMechanism;
 import dev.slipway.core.plan.TopicPlan;
 import dev.slipway.core.plan.VoterPlan;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Config;
@@ -72,6 +74,16 @@ public final class KafkaAdmin implements ClusterAdmin, KafkaAdmission.Client, Ex
   @Override
   public void awaitMoves(Set<String> topics, Duration limit) {
     replicas.placeTopics(topics, List.of(), limit);
+  }
+
+  @Override
+  public ReplicaSizes replicaSizes() {
+    return new Reassignments(kafka).sizes(partition -> true);
+  }
+
+  @Override
+  public Set<String> cancelMoves(Predicate<PartitionReplicas> which) {
+    return replicas.cancel(which);
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -37,6 +38,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -162,6 +164,7 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     Queue<PartitionReplicas> waiting = new ArrayDeque<>(partitions);
     Set<TopicPartition> moving = new HashSet<>(awaited);
     AtomicInteger reported = new AtomicInteger();
+    CopyProgress progress = new CopyProgress(kafka, limit);
     int unfinished =
         deadline.pollRequest(
             () -> {
@@ -182,8 +185,11 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
                 }
               }
               int now = moving.size() + waiting.size();
-              if (reported.getAndSet(now) != now) {
-                // The limit is that for the next partition, not for all.
+              boolean hasChanged = reported.getAndSet(now) != now;
+              if (hasChanged) {
+                progress.restart();
+              }
+              if (hasChanged || (now > 0 && !deadline.passed() && progress.hasAdvanced(moving))) {
                 deadline.restart();
                 left.accept(now);
               }
@@ -211,6 +217,40 @@ final class KafkaReplicaAdmin implements ReplicaAdmin {
     response.get();
     sent.put(partition, brokers);
     return true;
+  }
+
+  /** Cancels running reassignments, and returns the topics of the selected ones that go on. */
+  Set<String> cancel(Predicate<PartitionReplicas> which) {
+    Map<TopicPartition, Reassignments.Move> moves = new Reassignments(kafka).read();
+    moves.values().removeIf(move -> !which.test(move.next()));
+    if (moves.isEmpty()) {
+      return Set.of();
+    }
+    Set<Integer> running = racks().keySet();
+    Map<TopicPartition, TopicPartitionInfo> partitions = topics.partitions();
+    Set<String> going = new TreeSet<>();
+    moves.forEach(
+        (key, move) -> {
+          TopicPartitionInfo partition = partitions.get(key);
+          if (partition != null && move.canBeCanceled(running, ids(partition.isr()))) {
+            cancel(key, move.former());
+          } else {
+            going.add(key.topic());
+          }
+        });
+    awaitSettled(Map.of());
+    return going;
+  }
+
+  private void cancel(TopicPartition partition, List<Integer> former) {
+    Response<Void> response =
+        kafka.response(
+            kafka.admin().alterPartitionReassignments(Map.of(partition, Optional.empty())).all());
+    if (!response.is(NoReassignmentInProgressException.class)
+        && !response.is(UnknownTopicOrPartitionException.class)) {
+      response.get();
+      sent.put(partition, former);
+    }
   }
 
   private static TopicPartition key(PartitionReplicas partition) {

@@ -214,6 +214,12 @@ public final class KafkaRequests implements AutoCloseable {
     return sizes;
   }
 
+  /** Returns the data folders of each of these brokers, with the sizes of their replicas. */
+  public Map<Integer, Response<Map<String, LogDirDescription>>> dataFolders(
+      Collection<Integer> brokers) {
+    return responses(admin.describeLogDirs(brokers).descriptions());
+  }
+
   /** Changes settings of several resources. An empty value deletes a setting. */
   public Map<ConfigResource, Response<Void>> configure(
       Map<ConfigResource, Map<String, Optional<String>>> settings) {

@@ -101,7 +101,7 @@ public record VolumeMoves(List<VolumeMove> all, boolean isRecorded, Set<String> 
     return VolumeExpansion.templates(set.getSpec()).get(0);
   }
 
-  static long bytes(PersistentVolumeClaim claim) {
+  public static long bytes(PersistentVolumeClaim claim) {
     Quantity size = claim.getSpec().getResources().getRequests().get("storage");
     return size == null ? 0 : size.getNumericalAmount().longValue();
   }

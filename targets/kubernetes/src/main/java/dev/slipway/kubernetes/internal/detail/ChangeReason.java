@@ -59,6 +59,7 @@ public enum ChangeReason {
 
   DRAINED("fewer brokers are specified; its partitions move to the others first"),
   STILL_REGISTERED("it is removed, but Kafka may still have its registration"),
+  DRAIN_TAKEN_BACK("a removal of brokers is taken back, so its running ones are canceled"),
   JOINS_QUORUM("it joins the KRaft quorum"),
   LEAVES_QUORUM("it leaves the KRaft quorum"),
   OTHER_VOTERS("its files will list the planned voters"),

@@ -197,6 +197,11 @@ final class EntityChanges {
     return own.stream().anyMatch(KafkaChanges::createsTopic) ? "is created" : "is changed";
   }
 
+  /** Returns the higher numbers of replicas, by topic. */
+  Map<String, Integer> moreReplicas() {
+    return topics.requests().moreReplicas();
+  }
+
   /** Returns the topics whose replicas move. */
   Set<String> moved() {
     return topics.requests().moved();

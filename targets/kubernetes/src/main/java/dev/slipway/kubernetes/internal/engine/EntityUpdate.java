@@ -14,7 +14,9 @@ import dev.slipway.kubernetes.internal.call.Locked;
 import dev.slipway.kubernetes.internal.change.ChangeSet;
 import dev.slipway.kubernetes.internal.consent.RequestedChanges;
 import dev.slipway.kubernetes.internal.preflight.ForeignObjectReader;
+import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.session.Failures;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
@@ -32,7 +34,9 @@ import dev.slipway.kubernetes.internal.step.SecurityUpdater;
 import dev.slipway.kubernetes.internal.write.HandChanges;
 import dev.slipway.kubernetes.internal.write.Request;
 import dev.slipway.kubernetes.internal.write.UpdateScope;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -181,6 +185,7 @@ final class EntityUpdate {
             objects.check(all.users()),
             continued,
             state.read(StateField.REMOVED_CERTIFICATES));
+    requireSpace(admin, plan, inKafka, own);
     turn.endComparison();
     Approvals.requireAccepted(request, changes, former);
     target.skipped().addAll(inKafka.skipped(), context.tracker());
@@ -218,6 +223,19 @@ final class EntityUpdate {
           writes.objects.setPending(others);
         });
     return changes.withWarnings(target.skipped().after(changes.warnings()));
+  }
+
+  /** Leaves out the topics of interrupted updates, whose refusal would block all others. */
+  private void requireSpace(
+      ClusterAdmin admin, ClusterPlan plan, EntityChanges inKafka, Entities own) {
+    Map<String, Integer> replicas = new HashMap<>(inKafka.moreReplicas());
+    replicas.keySet().retainAll(own.topics());
+    if (!replicas.isEmpty()) {
+      Transfer transfer =
+          BrokerVolumes.read(context.client(), plan).transfer(admin, plan, replicas);
+      transfer.requireSpace(plan.name(), "the added replicas");
+      transfer.unchecked().ifPresent(text -> context.tracker().warn("replicas", text));
+    }
   }
 
   /** The parts of an update that may write, since its changes are accepted. */

@@ -12,18 +12,14 @@ import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.session.Ownership;
-import dev.slipway.kubernetes.internal.session.PodNames;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Refuses moves to other volumes that lack the consent, or that can't keep the data. */
 public final class VolumeMoveCheck {
@@ -157,32 +153,17 @@ public final class VolumeMoveCheck {
                 + "Mi in storage(...), or keep the former storage");
   }
 
-  /**
-   * Returns the finding for a broker whose single replicas may fill the volume of another one.
-   *
-   * @param claims the present claims in the namespace
-   */
-  public static Optional<String> whyNoSpace(
-      VolumeMove move, NodePlan broker, MoveSafety safety, List<PersistentVolumeClaim> claims) {
-    Map<Integer, Long> volumes = new HashMap<>();
-    for (NodePlan other : move.workload().nodes()) {
-      volumes.put(
-          other.id(),
-          claims.stream()
-              .filter(claim -> PodNames.isClaimOf(claim.getMetadata().getName(), other.name()))
-              .flatMap(claim -> Stream.ofNullable(claim.getStatus().getCapacity().get("storage")))
-              .mapToLong(size -> size.getNumericalAmount().longValue())
-              .sum());
-    }
-    return safety
-        .withoutSpaceFor(broker.id(), volumes)
+  /** Returns the finding if second replicas of a broker's single replicas overfill another one. */
+  public static Optional<String> whyNoSpace(Transfer secondReplicas, Set<String> topics) {
+    return secondReplicas.excesses().stream()
+        .findFirst()
         .flatMap(
-            full ->
+            excess ->
                 refusal(
-                    "broker "
-                        + full
-                        + " may lack the space for second replicas of "
-                        + ShortList.of(List.copyOf(safety.onlyOn(broker.id())), MAX_NAMES),
+                    "with second replicas of "
+                        + ShortList.of(List.copyOf(topics), MAX_NAMES)
+                        + ", "
+                        + excess,
                     "give these topics a second replica on brokers with free space, such as added ones, or shorten their retention"));
   }
 

@@ -49,6 +49,11 @@ public record BrokerDrain(ClusterPlan next, List<Integer> leaving, Set<String> a
     requireCapacity(partitions);
   }
 
+  /** Refuses a removal that overfills a remaining broker. */
+  public void requireSpace(Transfer transfer) {
+    transfer.requireSpace(next.name(), "the partitions of " + NameList.of("broker", leaving));
+  }
+
   /** Returns the brokers to be removed that don't serve. */
   private Set<Integer> down(Map<Integer, String> serving) {
     Set<Integer> down = new TreeSet<>(leaving);

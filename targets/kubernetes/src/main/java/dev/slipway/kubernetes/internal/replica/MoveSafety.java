@@ -67,25 +67,9 @@ public record MoveSafety(List<PartitionSync> partitions) {
     return own + single.values().stream().max(Long::compare).orElse(0L);
   }
 
-  /**
-   * Returns a broker that may lack the space for second replicas of another one's single replicas.
-   *
-   * @param volumes the present size of each broker's volume, by its id
-   */
-  public Optional<Integer> withoutSpaceFor(int broker, Map<Integer, Long> volumes) {
-    long single = sum(singleOn(broker));
-    return volumes.entrySet().stream()
-        .filter(
-            other ->
-                single > 0
-                    && other.getKey() != broker
-                    && !fits(single, other.getValue() - sum(of(other.getKey()))))
-        .map(Map.Entry::getKey)
-        .min(Integer::compare);
-  }
-
-  private static long sum(Stream<PartitionSync> some) {
-    return some.mapToLong(one -> one.partition().bytes()).sum();
+  /** Returns the bytes that a broker copies to its new volume. */
+  public long held(int broker) {
+    return of(broker).mapToLong(one -> one.partition().bytes()).sum();
   }
 
   /**

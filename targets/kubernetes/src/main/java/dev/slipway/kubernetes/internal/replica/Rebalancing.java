@@ -29,12 +29,17 @@ public final class Rebalancing {
   private final KubernetesAccess access;
   private final ProgressTracker tracker;
   private final ReplicationThrottle throttle;
+  private final BrokerVolumes volumes;
 
   private Rebalancing(
-      KubernetesAccess access, ProgressTracker tracker, ReplicationThrottle throttle) {
+      KubernetesAccess access,
+      ProgressTracker tracker,
+      ReplicationThrottle throttle,
+      BrokerVolumes volumes) {
     this.access = access;
     this.tracker = tracker;
     this.throttle = throttle;
+    this.volumes = volumes;
   }
 
   /** Moves the partitions, and returns when all replicas are in sync. */
@@ -51,7 +56,13 @@ public final class Rebalancing {
               locked.target(locked.request().accepting(TemporaryReplicas.removal(() -> copies)));
           try (KubernetesAccess access = new KubernetesAccess(call, plan);
               RequestExecutor requests = new RequestExecutor()) {
-            requests.run(new Rebalancing(access, tracker, ReplicationThrottle.of(call))::move);
+            requests.run(
+                new Rebalancing(
+                        access,
+                        tracker,
+                        ReplicationThrottle.of(call),
+                        BrokerVolumes.read(call.client(), plan))
+                    ::move);
           }
           return true;
         });
@@ -77,6 +88,14 @@ public final class Rebalancing {
       List<PartitionReplicas> ofUsers =
           replicas.partitions().stream().filter(partition -> !partition.isOfProbes()).toList();
       List<PartitionReplicas> moves = ReplicaSpread.even(ofUsers, racks);
+      Transfer transfer = volumes.transfer(admin, ofUsers, moves);
+      transfer.requireSpace(access.plan().name(), PURPOSE);
+      transfer.unchecked().ifPresent(text -> tracker.warn("rebalance", text));
+      if (!moves.isEmpty()) {
+        tracker.report(
+            "rebalance",
+            transfer.describe("reassigning " + Quantities.count(moves.size(), "partition")));
+      }
       throttle.place(
           replicas,
           moves,

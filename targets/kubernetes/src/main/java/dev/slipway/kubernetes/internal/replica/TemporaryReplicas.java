@@ -10,6 +10,7 @@ import dev.slipway.kubernetes.internal.setting.SecondCopies;
 import dev.slipway.kubernetes.internal.state.SecondCopy;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Acceptance;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +55,9 @@ public record TemporaryReplicas(
         .add(
             StateField.SECOND_COPIES,
             alone.stream().map(SecondCopies::of).collect(Collectors.toSet()));
-    Map<String, Integer> two =
-        alone.stream()
-            .map(PartitionReplicas::topic)
-            .distinct()
-            .collect(Collectors.toMap(topic -> topic, topic -> 2));
     throttle.place(
         replicas,
-        ReplicaSpread.copied(alone, serving, two),
+        doubled(alone, serving),
         tracker,
         left ->
             tracker.report(
@@ -69,6 +65,14 @@ public record TemporaryReplicas(
                 "copying partitions whose only replica is on a broker that starts empty: "
                     + Quantities.count(left, "partition")
                     + " left"));
+  }
+
+  /** Returns partitions that have a single replica, each with a second one. */
+  public static List<PartitionReplicas> doubled(
+      List<PartitionReplicas> alone, Map<Integer, String> serving) {
+    Map<String, Integer> two = new HashMap<>();
+    alone.forEach(partition -> two.put(partition.topic(), 2));
+    return ReplicaSpread.copied(alone, serving, two);
   }
 
   /** Returns the partitions that {@link #add} copies. */

@@ -29,6 +29,9 @@ public final class StateField<T> {
   /** The ids of brokers that have stopped, or are about to, and that Kafka may still use. */
   public static final StateField<Set<Integer>> LEAVING = numbers("slipway.dev/leaving-brokers");
 
+  /** The partitions that move off these brokers, each as its name and its new brokers. */
+  public static final StateField<Set<String>> DRAIN_MOVES = names("slipway.dev/drain-moves");
+
   /** The partitions that have a second replica while brokers restart. */
   public static final StateField<Set<SecondCopy>> SECOND_COPIES =
       elements("slipway.dev/second-copies", SecondCopy::of, SecondCopy::word);

@@ -12,11 +12,13 @@ import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.state.StateField;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -66,9 +68,26 @@ final class AddReplicas implements DeploymentStep {
 
   /** Returns the topics that get more replicas, in this step or as planned topics. */
   static Set<String> growing(ClusterInspection cluster) {
+    return moreReplicas(cluster).keySet();
+  }
+
+  /** Returns the new numbers of replicas of these topics. */
+  static Map<String, Integer> moreReplicas(ClusterInspection cluster) {
     List<Delta> deltas = new ArrayList<>(compare(cluster).deltas());
     UpdateTopics.compare(cluster).ifPresent(topics -> deltas.addAll(topics.deltas()));
-    return TopicRequests.of(deltas, List.of()).moreReplicas().keySet();
+    return TopicRequests.of(deltas, List.of()).moreReplicas();
+  }
+
+  /** Checks whether this step lists the {@link AddedBytes}. Otherwise {@link UpdateTopics} does. */
+  static boolean listsBytes(ClusterInspection cluster) {
+    return !compare(cluster).deltas().isEmpty();
+  }
+
+  @Override
+  public List<Refusal> refusals(ClusterInspection cluster) {
+    return Refusal.of(
+        new ChangeSubject.Named("replicas", "Added replicas"),
+        () -> AddedBytes.of(cluster).requireSpace(cluster.plan().name(), "the added replicas"));
   }
 
   @Override
@@ -87,6 +106,7 @@ final class AddReplicas implements DeploymentStep {
               Action.PATCH, ChangeSubject.topic(topic), ChangeReason.OUTDATED_MINIMUM.of()));
     }
     return Work.of(Kind.SETTINGS, "topics for the number of brokers", changes)
+        .describing((listsBytes(cluster) ? AddedBytes.of(cluster) : Transfer.NONE)::describe)
         .withValues(replicas.deltas());
   }
 

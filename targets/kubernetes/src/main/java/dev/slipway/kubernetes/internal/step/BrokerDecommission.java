@@ -16,8 +16,11 @@ import dev.slipway.kubernetes.internal.difference.Scaling;
 import dev.slipway.kubernetes.internal.pods.PodWatch;
 import dev.slipway.kubernetes.internal.replica.AddedReplicas;
 import dev.slipway.kubernetes.internal.replica.BrokerDrain;
+import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
+import dev.slipway.kubernetes.internal.replica.DrainMoves;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.RequestExecutor;
@@ -28,8 +31,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,20 +116,26 @@ final class BrokerDecommission {
     return !scaling.leaving().isEmpty();
   }
 
-  /** Refuses a removal that can't be completed, before anything is changed. */
-  void check() {
-    sendRequests(
-        admin -> {
-          ReplicaAdmin replicas = admin.replicas();
-          List<PartitionReplicas> partitions = replicas.partitions();
-          drainOf(scaling.leaving())
-              .check(
-                  replicas,
-                  new TemporaryReplicas(replicas, throttle, tracker).asBefore(partitions));
-          if (losesRecords) {
-            drainOf(scaling.leaving()).requireNoRecords(partitions);
-          }
-        });
+  /** Refuses a removal that can't be completed, and returns what it copies. Nothing is changed. */
+  Transfer check(BrokerVolumes volumes) {
+    AtomicReference<Transfer> transfer = new AtomicReference<>(Transfer.NONE);
+    sendRequests(admin -> transfer.set(check(admin, volumes)));
+    return Objects.requireNonNull(transfer.get());
+  }
+
+  private Transfer check(ClusterAdmin admin, BrokerVolumes volumes) {
+    ReplicaAdmin replicas = admin.replicas();
+    BrokerDrain drain = drainOf(scaling.leaving());
+    List<PartitionReplicas> partitions = replicas.assignments();
+    List<PartitionReplicas> lasting =
+        new TemporaryReplicas(replicas, throttle, tracker).asBefore(partitions);
+    drain.check(replicas, lasting);
+    if (losesRecords) {
+      drain.requireNoRecords(partitions);
+    }
+    Transfer transfer = volumes.transfer(admin, lasting, drain.moves(lasting, replicas.racks()));
+    drain.requireSpace(transfer);
+    return transfer;
   }
 
   /**
@@ -146,8 +157,10 @@ final class BrokerDecommission {
               .write(
                   StateField.LEAVING,
                   Stream.concat(gone().stream(), leaving.stream()).collect(Collectors.toSet()));
-          List<PartitionReplicas> moves = moves(replicas.partitions(), replicas.racks(), leaving);
+          List<PartitionReplicas> moves = moves(replicas.assignments(), replicas.racks(), leaving);
+          DrainMoves recorded = new DrainMoves(throttle.annotations());
           do {
+            recorded.add(moves);
             throttle.place(
                 replicas,
                 moves,
@@ -160,8 +173,9 @@ final class BrokerDecommission {
                             + ": "
                             + Quantities.count(left, "partition")
                             + " left"));
-            moves = moves(replicas.partitions(), replicas.racks(), leaving);
+            moves = moves(replicas.assignments(), replicas.racks(), leaving);
           } while (!moves.isEmpty());
+          recorded.forget();
           List<Integer> serving = new ArrayList<>(leaving);
           serving.retainAll(replicas.racks().keySet());
           // These brokers have no records any more.
@@ -253,7 +267,7 @@ final class BrokerDecommission {
     try (ClusterAdmin admin = access.admin()) {
       ReplicaAdmin replicas = admin.replicas();
       Map<Boolean, List<PartitionReplicas>> gone =
-          replicas.partitions().stream()
+          replicas.assignments().stream()
               .collect(
                   Collectors.partitioningBy(partition -> leaving.containsAll(partition.brokers())));
       if (!gone.getOrDefault(true, List.of()).isEmpty()) {

@@ -19,6 +19,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.observe.StateReader;
 import dev.slipway.kubernetes.internal.planning.DesiredState;
 import dev.slipway.kubernetes.internal.planning.RenderedPlan;
+import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.risk.RiskContext;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -27,6 +28,7 @@ import dev.slipway.kubernetes.internal.setting.TopicComparison;
 import dev.slipway.kubernetes.internal.state.ClusterState;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.state.StateValues;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -165,6 +167,18 @@ public final class ClusterInspection implements AutoCloseable {
 
   ReplicationThrottle throttle() {
     return ReplicationThrottle.of(context.target());
+  }
+
+  /** Returns the present volumes of the planned brokers. */
+  BrokerVolumes brokerVolumes() {
+    String namespace = PodNames.namespace(plan(), NodeRole.BROKER);
+    return BrokerVolumes.of(
+        goal(),
+        difference
+            .observed()
+            .all(PersistentVolumeClaim.class)
+            .filter(claim -> namespace.equals(claim.getMetadata().getNamespace()))
+            .toList());
   }
 
   Optional<SecurityUpdater> security() {

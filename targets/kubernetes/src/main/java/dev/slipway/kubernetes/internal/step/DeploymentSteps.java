@@ -26,6 +26,7 @@ public final class DeploymentSteps {
   private static final List<DeploymentStep> UNDER_LEASE =
       List.of(
           new ProtectTopics(),
+          new CancelDrain(),
           new UpdateRunningBrokers(),
           new PrepareMesh(),
           new DrainBrokers(),

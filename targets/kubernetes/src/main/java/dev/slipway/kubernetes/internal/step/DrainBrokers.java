@@ -6,14 +6,18 @@ import dev.slipway.kubernetes.change.Changes.Action;
 import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
+import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.difference.Scaling;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.state.StateField;
 import dev.slipway.kubernetes.internal.write.Effect;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Moves the partitions of brokers that are to be removed to the remaining brokers. */
 final class DrainBrokers implements DeploymentStep {
@@ -42,7 +46,13 @@ final class DrainBrokers implements DeploymentStep {
   @Override
   public Work inspect(ClusterInspection cluster) {
     Scaling scaling = cluster.difference().scaling();
+    Transfer transfer =
+        !scaling.leaving().isEmpty()
+                && cluster.read(NotCompared.Kind.KAFKA, any -> true).isPresent()
+            ? check(cluster).transfer()
+            : Transfer.NONE;
     return Work.of(changes(cluster.difference()))
+        .describing(transfer::describe)
         .and(
             Work.of(
                 Kind.DRAIN,
@@ -64,11 +74,27 @@ final class DrainBrokers implements DeploymentStep {
   @Override
   public List<Refusal> refusals(ClusterInspection cluster) {
     // A diff has named the brokers as not compared already.
-    return cluster.isKafkaUnreachable()
-        ? List.of()
-        : Refusal.of(
-            new ChangeSubject.Named("brokers", "Removal of brokers"),
-            BrokerDecommission.of(cluster.difference(), cluster.context())::check);
+    return cluster.isKafkaUnreachable() ? List.of() : check(cluster).refusals();
+  }
+
+  private record Checked(Transfer transfer, List<Refusal> refusals) {}
+
+  private static Checked check(ClusterInspection cluster) {
+    return cluster.once(
+        Checked.class,
+        () -> {
+          AtomicReference<Transfer> found = new AtomicReference<>(Transfer.NONE);
+          List<Refusal> refusals =
+              Refusal.of(
+                  new ChangeSubject.Named("brokers", "Removal of brokers"),
+                  () ->
+                      found.set(
+                          BrokerDecommission.of(cluster.difference(), cluster.context())
+                              .check(cluster.brokerVolumes())));
+          Transfer transfer = Objects.requireNonNull(found.get());
+          transfer.unchecked().ifPresent(text -> cluster.context().tracker().warn("drain", text));
+          return new Checked(transfer, refusals);
+        });
   }
 
   /** Admits the removal of the replicas that no longer fit, also from topics that are new. */

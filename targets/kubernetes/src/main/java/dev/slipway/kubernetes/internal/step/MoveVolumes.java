@@ -20,6 +20,7 @@ import dev.slipway.kubernetes.internal.difference.Difference;
 import dev.slipway.kubernetes.internal.preflight.StorageClassCheck;
 import dev.slipway.kubernetes.internal.preflight.VolumeMoveCheck;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import dev.slipway.kubernetes.internal.session.NameList;
 import dev.slipway.kubernetes.internal.session.Permission;
@@ -106,7 +107,18 @@ final class MoveVolumes implements DeploymentStep {
   }
 
   private static ChangeStep step(VolumeMove move, List<ChangeItem> items) {
-    return new ChangeStep(Kind.MOVE_VOLUMES, NameList.noun(move.workload().role()) + "s", items);
+    return new ChangeStep(Kind.MOVE_VOLUMES, subject(move.workload().role()), items);
+  }
+
+  private static String subject(NodeRole role) {
+    return NameList.noun(role) + "s";
+  }
+
+  private static long copiedByBrokers(ClusterInspection cluster) {
+    return ofBrokers(cluster).stream()
+        .flatMap(move -> move.claims().keySet().stream())
+        .mapToLong(broker -> safety(cluster).map(safety -> safety.held(broker.id())).orElse(0L))
+        .sum();
   }
 
   @Override
@@ -141,11 +153,17 @@ final class MoveVolumes implements DeploymentStep {
                             ChangeSubject.topic(topic),
                             ChangeReason.SECOND_REPLICAS.of()))
                 .toList())
-        .and(Work.of(steps))
+        .and(
+            Work.of(steps)
+                .describing(
+                    subject ->
+                        subject.equals(subject(NodeRole.BROKER))
+                            ? Transfer.withAmount(subject, copiedByBrokers(cluster))
+                            : subject))
         .withRisks(List.of(ChangeRisk.ofChanges(RiskCode.REPLACED_VOLUMES, deletions)));
   }
 
-  private static Optional<VolumeMove> ofBrokers(ClusterInspection cluster) {
+  static Optional<VolumeMove> ofBrokers(ClusterInspection cluster) {
     return cluster.difference().volumeMoves().open().stream()
         .filter(move -> move.workload().role() == NodeRole.BROKER)
         .findFirst();

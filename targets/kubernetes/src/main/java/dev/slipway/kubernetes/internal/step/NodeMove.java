@@ -8,14 +8,17 @@ import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.core.problem.ApplyException;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.core.problem.NotReadyException;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.ClaimTemplates;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.pods.BrokerShutdown;
 import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.pods.StoppedContainer;
 import dev.slipway.kubernetes.internal.preflight.VolumeMoveCheck;
+import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
 import dev.slipway.kubernetes.internal.replica.TemporaryReplicas;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.restart.VolumeReplacement;
 import dev.slipway.kubernetes.internal.session.Ownership;
 import dev.slipway.kubernetes.internal.session.PodNames;
@@ -100,7 +103,7 @@ final class NodeMove implements VolumeReplacement {
     rollout.pods().readiness().awaitReadyOrOutdated(PodNames.nodes(rollout.plan()), List.of());
     tryVolume(node);
     if (isOfBrokers()) {
-      rollout.withAllBrokers(admin -> requireSpace(node, safety(admin, true)));
+      rollout.withAllBrokers(admin -> requireSpace(node, admin, safety(admin, true)));
     }
   }
 
@@ -134,16 +137,14 @@ final class NodeMove implements VolumeReplacement {
     context().tracker().reach(List.of(node.name(), move.goal()));
   }
 
-  private void requireSpace(NodePlan broker, MoveSafety safety) {
+  private void requireSpace(NodePlan broker, ClusterAdmin admin, MoveSafety safety) {
     require(broker, VolumeMoveCheck.whyTooSmall(move, broker, safety.bytes(broker.id())));
-    List<PersistentVolumeClaim> claims =
-        context()
-            .client()
-            .persistentVolumeClaims()
-            .inNamespace(move.workload().identity().namespace())
-            .list()
-            .getItems();
-    require(broker, VolumeMoveCheck.whyNoSpace(move, broker, safety, claims));
+    List<PartitionReplicas> single = temporary(admin).single(List.of(broker.id()));
+    Transfer transfer =
+        BrokerVolumes.read(context().client(), rollout.plan())
+            .transfer(admin, single, TemporaryReplicas.doubled(single, admin.replicas().racks()));
+    transfer.unchecked().ifPresent(text -> context().tracker().warn("volumes", text));
+    require(broker, VolumeMoveCheck.whyNoSpace(transfer, safety.onlyOn(broker.id())));
   }
 
   private void require(NodePlan node, Optional<String> finding) {
@@ -173,7 +174,7 @@ final class NodeMove implements VolumeReplacement {
               "the move of " + node.name() + " can't be prepared",
               admin -> {
                 MoveSafety safety = safety(admin, true);
-                requireSpace(node, safety);
+                requireSpace(node, admin, safety);
                 rollout.throttle().set(admin.replicas(), safety.topics(node.id()));
               });
     }

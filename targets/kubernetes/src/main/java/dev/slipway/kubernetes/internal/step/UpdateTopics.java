@@ -22,6 +22,7 @@ import dev.slipway.kubernetes.internal.change.PlannedChanges;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
 import dev.slipway.kubernetes.internal.difference.Difference;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.StateStore;
 import dev.slipway.kubernetes.internal.setting.TopicComparison;
@@ -89,6 +90,8 @@ final class UpdateTopics implements DeploymentStep {
                         cluster.started().map(ClusterPlan::topics).orElse(List.of()), planned));
     return Work.of(
             Kind.SETTINGS, "topics", List.copyOf(KafkaChanges.ofTopics(deltas, planned).values()))
+        .describing(
+            (AddReplicas.listsBytes(cluster) ? Transfer.NONE : AddedBytes.of(cluster))::describe)
         .withValues(deltas);
   }
 
@@ -183,6 +186,7 @@ final class UpdateTopics implements DeploymentStep {
       apply.run();
     } else {
       rollout.throttle().keep(admin.replicas(), moved, apply);
+      tracker.beginAnew();
     }
     TopicSettings.forgetRemovedSettings(plan, notes);
     if (!plan.topics().isEmpty()) {

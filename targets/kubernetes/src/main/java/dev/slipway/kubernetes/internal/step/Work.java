@@ -7,6 +7,7 @@ import dev.slipway.kubernetes.internal.change.ChangeRisk;
 import dev.slipway.kubernetes.internal.change.ChangeStep;
 import dev.slipway.kubernetes.internal.risk.RiskCode;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,16 @@ public record Work(List<ChangeStep> steps, List<Delta> inKafka, List<ChangeRisk>
   Work and(Work other) {
     return new Work(
         concat(steps, other.steps), concat(inKafka, other.inKafka), concat(risks, other.risks));
+  }
+
+  /** Returns a copy whose steps have other subjects. An approval doesn't depend on these. */
+  Work describing(UnaryOperator<String> subject) {
+    return new Work(
+        steps.stream()
+            .map(step -> new ChangeStep(step.kind(), subject.apply(step.subject()), step.changes()))
+            .toList(),
+        inKafka,
+        risks);
   }
 
   Work withValues(List<Delta> deltas) {

@@ -1,7 +1,6 @@
 package dev.slipway.kubernetes.internal.preflight;
 
 import static dev.slipway.core.model.StorageSpec.persistent;
-import static dev.slipway.kubernetes.internal.difference.TestClusters.claim;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.classes;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.combined;
 import static dev.slipway.kubernetes.internal.difference.TestClusters.difference;
@@ -23,15 +22,15 @@ import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.VolumeMove;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.replica.MoveSafety;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.state.StateField;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class VolumeMoveCheckTest {
@@ -125,33 +124,20 @@ class VolumeMoveCheckTest {
 
   @Test
   void needsSpaceForSecondReplicasOnPresentVolumes() {
-    List<HasMetadata> objects = running(combined(3));
-    VolumeMove move =
-        moves(combined(3), with(combined(3), kafka -> kafka.storage(persistent("9Gi", "fixed"))))
-            .open()
-            .get(0);
-    List<PersistentVolumeClaim> claims =
-        IntStream.range(0, 3).mapToObj(id -> claim("orders-broker-" + id, objects)).toList();
     LongFunction<Optional<String>> check =
         mebibytes ->
             VolumeMoveCheck.whyNoSpace(
-                move,
-                move.workload().nodes().get(0),
-                new MoveSafety(
-                    List.of(
-                        new PartitionSync(
-                            new PartitionReplicas("single", 0, List.of(0), mebibytes << 20),
-                            Set.of(0),
-                            1))),
-                claims);
+                new Transfer(
+                    Transfer.NONE.sizes(), Map.of(1, mebibytes << 20), Map.of(1, 1L << 30)),
+                Set.of("single"));
 
-    assertThat(refusal(() -> VolumeMoveCheck.requireNone("orders", "node", check.apply(800))))
+    assertThat(refusal(() -> VolumeMoveCheck.requireNone("orders", "node", check.apply(1_024))))
         .isEmpty();
-    assertThat(refusal(() -> VolumeMoveCheck.requireNone("orders", "node", check.apply(900))))
+    assertThat(refusal(() -> VolumeMoveCheck.requireNone("orders", "node", check.apply(1_025))))
         .contains(
             "UNSUPPORTED_CHANGE",
             "node keeps its volume",
-            "broker 1 may lack the space for second replicas of single");
+            "with second replicas of single, broker 1 would hold 1,025 MiB");
   }
 
   private static MoveSafety safety(long bytes, int minimum) {

@@ -6,7 +6,6 @@ import dev.slipway.core.internal.write.PartitionSync;
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.replica.PartitionReplicas;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,9 +69,7 @@ class MoveSafetyTest {
                 partition("c", "2", "2", 1, 30)));
 
     assertThat(safety.bytes(1)).isEqualTo(41);
-    assertThat(safety.withoutSpaceFor(0, Map.of(0, 0L, 1, 101L, 2, 1_130L))).isEmpty();
-    assertThat(safety.withoutSpaceFor(0, Map.of(1, 101L, 2, 1_060L))).contains(2);
-    assertThat(safety.withoutSpaceFor(1, Map.of(0, 0L))).isEmpty();
+    assertThat(safety.held(2)).isEqualTo(1_030);
     assertThat(List.of(MoveSafety.fits(800, 1_000), MoveSafety.fits(801, 1_000)))
         .containsExactly(true, false);
   }

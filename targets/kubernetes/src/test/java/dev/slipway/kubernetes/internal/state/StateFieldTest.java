@@ -52,6 +52,7 @@ class StateFieldTest {
             Set.of("num.io.threads", "log.retention.ms")),
         stored(StateField.SERVERS, "zookeeper-servers", "3 4", Set.of(4, 3)),
         stored(StateField.THROTTLED, "throttled-topics", "audit orders", Set.of("orders", "audit")),
+        stored(StateField.DRAIN_MOVES, "drain-moves", "audit-0/1/2", Set.of("audit-0/1/2")),
         stored(StateField.LEAVING, "leaving-brokers", "10 9", Set.of(9, 10)),
         stored(
             StateField.SECOND_COPIES,

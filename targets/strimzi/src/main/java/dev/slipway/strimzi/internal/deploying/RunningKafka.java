@@ -19,6 +19,8 @@ import dev.slipway.kubernetes.internal.pods.PodHealth;
 import dev.slipway.kubernetes.internal.preflight.KafkaUpgrade;
 import dev.slipway.kubernetes.internal.preflight.UpgradePreflight;
 import dev.slipway.kubernetes.internal.replica.BrokerDrain;
+import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
+import dev.slipway.kubernetes.internal.replica.Transfer;
 import dev.slipway.kubernetes.internal.session.ProgressTracker;
 import dev.slipway.kubernetes.internal.session.TargetContext;
 import dev.slipway.strimzi.internal.reading.ResourceReader;
@@ -124,10 +126,23 @@ record RunningKafka(
     }
   }
 
+  /** A claim of Strimzi ends with the name of its pod. */
+  private BrokerVolumes volumes() {
+    Observed observed = difference.observed();
+    Map<Integer, String> pods = new HashMap<>();
+    observed.brokerIds().forEach(id -> pods.put(id, observed.names().pod(NodeRole.BROKER, id)));
+    return BrokerVolumes.of(pods, (claim, pod) -> claim.endsWith("-" + pod), observed.claims());
+  }
+
   private void drain(StrimziAccess brokers, boolean moves) {
     try (ClusterAdmin admin = brokers.admin(target)) {
       BrokerDrain drain = new BrokerDrain(difference.plan(), difference.leavingBrokers(), Set.of());
-      drain.check(admin.replicas(), admin.replicas().partitions());
+      List<PartitionReplicas> partitions = admin.replicas().assignments();
+      drain.check(admin.replicas(), partitions);
+      Transfer transfer =
+          volumes().transfer(admin, partitions, drain.moves(partitions, admin.replicas().racks()));
+      drain.requireSpace(transfer);
+      transfer.unchecked().ifPresent(text -> tracker.warn("drain", text));
       if (moves) {
         drain(drain, admin.replicas());
       }
@@ -240,9 +255,11 @@ record RunningKafka(
     while (!moves.isEmpty()) {
       replicas.place(
           moves,
-          tracker.left(),
-          left ->
-              tracker.report("drain", "moving partitions off " + leaving + "; remaining: " + left));
+          tracker.limit(),
+          left -> {
+            tracker.beginAnew();
+            tracker.report("drain", "moving partitions off " + leaving + "; remaining: " + left);
+          });
       moves = drain.moves(replicas.partitions(), replicas.racks());
     }
     tracker.report("drain", "all partitions are moved off " + leaving);

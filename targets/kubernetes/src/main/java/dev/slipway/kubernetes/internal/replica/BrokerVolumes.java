@@ -1,0 +1,119 @@
+package dev.slipway.kubernetes.internal.replica;
+
+import dev.slipway.core.internal.write.ExtendedAdmin;
+import dev.slipway.core.internal.write.ReplicaSizes;
+import dev.slipway.core.plan.ClusterPlan;
+import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.core.replica.ReplicaSpread;
+import dev.slipway.kubernetes.internal.session.PodNames;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * The volumes of the brokers, for which the bytes of reassignments are counted.
+ *
+ * @param capacities the size of each volume that is known, by the id of its broker
+ */
+public record BrokerVolumes(Map<Integer, Long> capacities) {
+
+  /** Returns the bound volumes of a plan's brokers. */
+  public static BrokerVolumes of(ClusterPlan plan, List<PersistentVolumeClaim> claims) {
+    Map<Integer, String> pods = new HashMap<>();
+    plan.brokers().forEach(broker -> pods.put(broker.id(), broker.name()));
+    return of(pods, PodNames::isClaimOf, claims);
+  }
+
+  /**
+   * Returns the bound volumes of some brokers.
+   *
+   * @param pods the name of each broker's pod, by its id
+   * @param isClaimOf checks whether the name of a claim belongs to the name of a pod
+   */
+  public static BrokerVolumes of(
+      Map<Integer, String> pods,
+      BiPredicate<String, String> isClaimOf,
+      List<PersistentVolumeClaim> claims) {
+    Map<Integer, Long> capacities = new HashMap<>();
+    pods.forEach(
+        (broker, pod) ->
+            claims.stream()
+                .filter(claim -> isClaimOf.test(claim.getMetadata().getName(), pod))
+                .flatMap(claim -> Stream.ofNullable(claim.getStatus()))
+                .flatMap(status -> Stream.ofNullable(status.getCapacity().get("storage")))
+                .forEach(
+                    size ->
+                        capacities.merge(
+                            broker, size.getNumericalAmount().longValue(), Long::sum)));
+    return new BrokerVolumes(capacities);
+  }
+
+  /**
+   * Reads the claims of a plan's brokers. No size is known to an account that may not list them.
+   */
+  public static BrokerVolumes read(KubernetesClient client, ClusterPlan plan) {
+    try {
+      return of(
+          plan,
+          client
+              .persistentVolumeClaims()
+              .inNamespace(PodNames.namespace(plan, NodeRole.BROKER))
+              .list()
+              .getItems());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return new BrokerVolumes(Map.of());
+    }
+  }
+
+  /** Returns the volumes after those of some brokers are created with a size, or grown to it. */
+  public BrokerVolumes atLeast(Collection<Integer> brokers, long bytes) {
+    Map<Integer, Long> grown = new HashMap<>(capacities);
+    brokers.forEach(broker -> grown.merge(broker, bytes, Math::max));
+    return new BrokerVolumes(grown);
+  }
+
+  /**
+   * Reads what the running reassignments and some further ones copy to these volumes.
+   *
+   * @param present all partitions with their replicas
+   * @param moves the partitions that change, with their new replicas
+   * @throws IllegalStateException if the brokers don't respond
+   */
+  public Transfer transfer(
+      ClusterAdmin admin, List<PartitionReplicas> present, List<PartitionReplicas> moves) {
+    if (moves.isEmpty()) {
+      return Transfer.NONE;
+    }
+    ReplicaSizes sizes =
+        admin instanceof ExtendedAdmin own
+            ? own.replicaSizes()
+            : new ReplicaSizes(Map.of(), admin.replicas().racks().keySet(), Map.of());
+    return new Transfer(sizes, sizes.toReceive(present, moves), capacities);
+  }
+
+  /**
+   * Reads what is copied when topics get more replicas on the brokers of a plan.
+   *
+   * @param replicas the new number of replicas, by topic
+   */
+  public Transfer transfer(ClusterAdmin admin, ClusterPlan plan, Map<String, Integer> replicas) {
+    Map<Integer, String> running = admin.replicas().racks();
+    Map<Integer, String> racks = new TreeMap<>();
+    plan.brokerIds().forEach(broker -> racks.put(broker, running.getOrDefault(broker, "")));
+    List<PartitionReplicas> present = admin.replicas().assignments();
+    return transfer(admin, present, ReplicaSpread.copied(present, racks, replicas));
+  }
+}

@@ -1,0 +1,60 @@
+package dev.slipway.kubernetes.internal.replica;
+
+import dev.slipway.core.internal.write.ExtendedAdmin;
+import dev.slipway.core.probe.ClusterAdmin;
+import dev.slipway.core.replica.PartitionReplicas;
+import dev.slipway.kubernetes.internal.session.ProgressTracker;
+import dev.slipway.kubernetes.internal.session.StateStore;
+import dev.slipway.kubernetes.internal.state.StateField;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The reassignments with which Slipway empties brokers. They are recorded, so that a later
+ * deployment can cancel them, and no others.
+ */
+public record DrainMoves(StateStore annotations) {
+
+  public void add(List<PartitionReplicas> moves) {
+    if (!moves.isEmpty()) {
+      annotations.add(
+          StateField.DRAIN_MOVES, moves.stream().map(DrainMoves::word).collect(Collectors.toSet()));
+    }
+  }
+
+  private static String word(PartitionReplicas move) {
+    return Stream.concat(
+            Stream.of(move.name()), move.brokers().stream().sorted().map(String::valueOf))
+        .collect(Collectors.joining("/"));
+  }
+
+  public boolean areRecorded() {
+    return !annotations.read(StateField.DRAIN_MOVES).isEmpty();
+  }
+
+  /** Cancels the recorded reassignments, and returns the topics of those that have to go on. */
+  public Set<String> cancel(ClusterAdmin admin) {
+    Set<String> recorded = annotations.read(StateField.DRAIN_MOVES);
+    return admin instanceof ExtendedAdmin own && !recorded.isEmpty()
+        ? own.cancelMoves(move -> recorded.contains(word(move)))
+        : Set.of();
+  }
+
+  /** Cancels the recorded reassignments, and returns when none of them is left. */
+  public void end(ClusterAdmin admin, ProgressTracker tracker) {
+    Set<String> going = cancel(admin);
+    if (admin instanceof ExtendedAdmin own && !going.isEmpty()) {
+      own.awaitMoves(going, tracker.limit());
+      tracker.beginAnew();
+    }
+    forget();
+  }
+
+  public void forget() {
+    if (areRecorded()) {
+      annotations.write(StateField.DRAIN_MOVES, Set.of());
+    }
+  }
+}
