@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Describes a pod that doesn't serve, from its status, its log and its Events. */
 public final class PodFailure {
@@ -37,6 +38,7 @@ public final class PodFailure {
       List<Event> warnings) {
     List<String> reasons = new ArrayList<>();
     reasons.add(pod.flatMap(PodHealth::of).map(PodHealth::reason).orElse("its pod does not exist"));
+    pod.flatMap(PodFailure::lackOfMemory).ifPresent(reasons::add);
     LogErrorDiagnosis.in(log).map(LogErrorDiagnosis::toString).ifPresent(reasons::add);
     further.ifPresent(reasons::add);
     warnings.stream()
@@ -55,6 +57,25 @@ public final class PodFailure {
         String.join("; ", reasons),
         command,
         shown.subList(Math.max(0, shown.size() - LINES), shown.size()));
+  }
+
+  /** Explains the last end of a container if the kernel has killed it, which no log shows. */
+  private static Optional<String> lackOfMemory(Pod pod) {
+    return PodHealth.killedForMemory(pod)
+        .map(
+            name ->
+                "container "
+                    + name
+                    + " was killed for lack of memory"
+                    + pod.getSpec().getContainers().stream()
+                        .filter(container -> container.getName().equals(name))
+                        .flatMap(container -> Stream.ofNullable(container.getResources()))
+                        .flatMap(
+                            resources -> Stream.ofNullable(resources.getLimits().get("memory")))
+                        .findFirst()
+                        .map(limit -> ", with a limit of " + limit)
+                        .orElse("")
+                    + "; fix: give it more memory. A server also needs memory beside its heap");
   }
 
   /** Returns an Event as one line. */

@@ -191,6 +191,19 @@ public record PodHealth(String reason, boolean permanent) {
         .findFirst();
   }
 
+  /** Returns the name of a container whose last end was a kill for its memory. */
+  static Optional<String> killedForMemory(Pod pod) {
+    return containers(pod).stream()
+        .filter(
+            container ->
+                Stream.of(container.getState(), container.getLastState())
+                    .filter(state -> state != null && state.getTerminated() != null)
+                    .limit(1)
+                    .anyMatch(state -> "OOMKilled".equals(state.getTerminated().getReason())))
+        .map(ContainerStatus::getName)
+        .findFirst();
+  }
+
   private static List<PodCondition> conditions(Pod pod) {
     return pod.getStatus() == null || pod.getStatus().getConditions() == null
         ? List.of()
