@@ -90,8 +90,10 @@ data:
           members=(--initial-controllers "$known")
         fi
       fi
+      # Until an upgrade is finalized, the former version of Kafka must be able to read the folder.
+      release=$(cat /etc/slipway/release-version 2>/dev/null || :)
       KAFKA_JVM_PERFORMANCE_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' \
-        "${1%/*}/kafka-storage.sh" format --cluster-id "$id" --config "$2" "${members[@]}"
+        "${1%/*}/kafka-storage.sh" format --cluster-id "$id" --config "$2" "${members[@]}" ${release:+--release-version "$release"}
       # The folder keeps the id that Kafka gives it, so it is no member after a loss.
     elif ! grep -qxF "cluster.id=$id" "$marks"; then
       echo "ERROR The volume holds the data of another cluster: $(grep cluster.id "$marks") (expected: $id)"

@@ -81,8 +81,10 @@ data:
     id=$1 marks=$2/meta.properties
     shift 2
     if [ ! -e "$marks" ]; then
+      # Until an upgrade is finalized, the former version of Kafka must be able to read the folder.
+      release=$(cat /etc/slipway/release-version 2>/dev/null || :)
       KAFKA_JVM_PERFORMANCE_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' \
-        "${1%/*}/kafka-storage.sh" format --cluster-id "$id" --config "$2"
+        "${1%/*}/kafka-storage.sh" format --cluster-id "$id" --config "$2" ${release:+--release-version "$release"}
     elif ! grep -qxF "cluster.id=$id" "$marks"; then
       echo "ERROR The volume holds the data of another cluster: $(grep cluster.id "$marks") (expected: $id)"
       exit 1

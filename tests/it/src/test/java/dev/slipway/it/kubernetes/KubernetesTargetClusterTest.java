@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
@@ -173,6 +174,30 @@ class KubernetesTargetClusterTest {
       target("held").deploy(newer).close();
       assertThat(metadataVersion(admin)).isEqualTo(newestMetadataVersion(admin));
       assertThatThrownBy(() -> target("held").diff(older)).hasMessageContaining("PLAN-054");
+    }
+  }
+
+  @Test
+  @Repeat
+  void downgradesNodesThatWereFormattedDuringHold() throws Exception {
+    real.registerNamespace("formatted");
+    BiFunction<String, Integer, ClusterSpec> spec =
+        (version, nodes) ->
+            cluster("formatted")
+                .kraft()
+                .kafka(kafka -> kafka.brokers(nodes).version(version).storage(persistent("1Gi")))
+                .expose(nodePortPerBroker())
+                .build();
+    KubernetesTarget target = target("formatted");
+    target.deploy(spec.apply("3.9.2", 1)).close();
+    target.holdBeforeFinalizing().deploy(spec.apply("4.3.1", 1)).close();
+    target.holdBeforeFinalizing().deploy(spec.apply("4.3.1", 3)).close();
+
+    try (KubernetesDeployment kafka = target.deploy(spec.apply("3.9.2", 3));
+        Admin admin = Admin.create(kafka.clientSettings())) {
+      kafka.verify().orThrow();
+      assertThat(admin.describeMetadataQuorum().quorumInfo().get().voters()).hasSize(3);
+      assertThat(metadataVersion(admin)).isEqualTo(newestMetadataVersion(admin));
     }
   }
 

@@ -25,6 +25,12 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
   /** The name of the file that lists the voters of the KRaft quorum. */
   public static final String MEMBERS_FILE = "members";
 
+  /**
+   * The name of the file with the version for which an empty folder is formatted. It is not
+   * rendered. If it is empty or missing, that is the version of the image.
+   */
+  public static final String RELEASE_FILE = "release-version";
+
   /** The variable with JVM options for the server only. */
   static final String SERVER_OPTIONS = "SERVER_OPTS";
 
@@ -50,8 +56,9 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
       shift 2
       if [ ! -e "$marks" ]; then
       @QUORUM@
+      @RELEASE@
         KAFKA_JVM_PERFORMANCE_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' \\
-          "${1%/*}/kafka-storage.sh" format --cluster-id "$id" --config "$2"@MEMBERS@
+          "${1%/*}/kafka-storage.sh" format --cluster-id "$id" --config "$2"@MEMBERS@@RELEASE_OPTION@
       @IDENTITY@
       elif ! grep -qxF "cluster.id=$id" "$marks"; then
         echo "ERROR The volume holds the data of another cluster: $(grep cluster.id "$marks") (expected: $id)"
@@ -72,6 +79,15 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
   private static final String MEMBERS = "@MEMBERS@";
   private static final String IDENTITY = "@IDENTITY@\n";
   private static final String AUTO_JOIN = "@REJOINING@\n";
+
+  private static final String READING_RELEASE =
+      """
+        # Until an upgrade is finalized, the former version of Kafka must be able to read the folder.
+        release=$(cat @FILE@ 2>/dev/null || :)
+      """
+          .replace("@FILE@", ContainerLayout.CONFIG_FOLDER + "/" + RELEASE_FILE);
+
+  private static final String RELEASE_OPTION = " ${release:+--release-version \"$release\"}";
 
   private static final String JOINING =
       """
@@ -192,6 +208,8 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
                 id.startsWith("-") || !isUuid(id) ? "--cluster-id=" : "--cluster-id ")
             .replace(STORED_ID, isUuid(id) ? STORED_ID : ESCAPED_ID)
             .replace(QUORUM, membership.quorum)
+            .replace("@RELEASE@\n", READING_RELEASE)
+            .replace("@RELEASE_OPTION@", RELEASE_OPTION)
             .replace(MEMBERS, membership == Membership.FIXED ? "" : " \"${members[@]}\"")
             .replace(
                 IDENTITY,
@@ -244,7 +262,9 @@ public record StartScript(String text, List<String> arguments, Optional<String> 
     return text.replace(JOINING_WITH_DATA, JOINING)
         .replace(JOINING_BY_ITSELF, JOINING)
         .replace(KEEPING_IDENTITY, IDENTIFYING)
-        .replace(REJOINING, "");
+        .replace(REJOINING, "")
+        .replace(READING_RELEASE, "")
+        .replace(RELEASE_OPTION, "");
   }
 
   /**

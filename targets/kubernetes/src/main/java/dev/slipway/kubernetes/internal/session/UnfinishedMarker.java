@@ -23,15 +23,11 @@ public final class UnfinishedMarker {
 
   /** Writes the present time, unless an earlier deployment is unfinished. */
   public void set() {
-    file.filter(UnfinishedMarker::isEmpty)
+    file.filter(UnrenderedFile::isEmpty)
         .ifPresent(empty -> empty.write(Long.toString(Instant.now().getEpochSecond())));
   }
 
   public void clear() {
-    file.filter(there -> !isEmpty(there)).ifPresent(there -> there.write(""));
-  }
-
-  private static boolean isEmpty(UnrenderedFile file) {
-    return file.read().stream().flatMap(Optional::stream).allMatch(String::isEmpty);
+    file.ifPresent(UnrenderedFile::clear);
   }
 }

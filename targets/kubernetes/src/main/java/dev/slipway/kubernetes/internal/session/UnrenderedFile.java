@@ -66,4 +66,16 @@ public record UnrenderedFile(KubernetesWriter writer, WorkloadPlan nodes, String
                     there,
                     Map.of(there instanceof Secret ? "stringData" : "data", Map.of(name, text))));
   }
+
+  /** Checks whether the file is missing or has no text. */
+  public boolean isEmpty() {
+    return read().stream().flatMap(Optional::stream).allMatch(String::isEmpty);
+  }
+
+  /** Empties the file, and doesn't create it. */
+  public void clear() {
+    if (!isEmpty()) {
+      write("");
+    }
+  }
 }

@@ -101,8 +101,16 @@ final class ApplyConfiguration implements DeploymentStep {
       notes.write(StateField.FROM_ONE_BROKER, true);
     }
     deployed.ifPresent(before -> TopicSettings.recordRemovedSettings(before, plan, notes));
-    if (context.target().options().transition().holdsBeforeFinalizing()
-        && plan.quorum() instanceof QuorumPlan.Kraft) {
+    boolean changesKafka =
+        deployed
+            .map(ClusterSpec::kafka)
+            .filter(
+                before ->
+                    !before.version().equals(plan.spec().kafka().version())
+                        || !before.image().equals(plan.spec().kafka().image()))
+            .isPresent();
+    if (plan.quorum() instanceof QuorumPlan.Kraft
+        && (changesKafka || context.target().options().transition().holdsBeforeFinalizing())) {
       deployed.ifPresent(before -> FinalizeUpgrade.recordFeatures(before, notes));
     }
     FinalizeUpgrade.recordHold(
@@ -122,6 +130,11 @@ final class ApplyConfiguration implements DeploymentStep {
     KeptVolumes.forget(writer, difference.observed(), difference.rendered(), notes);
     NodeRacks.of(context.target(), plan).ifPresent(NodeRacks::update);
     BrokersWithData.keep(writer, difference);
+    if (deployed.isPresent() && plan.quorum() instanceof QuorumPlan.Kraft) {
+      notes
+          .read(StateField.FEATURES)
+          .ifPresent(features -> ReleaseVersion.write(writer, plan, features.version()));
+    }
     for (WorkloadPlan nodes : DataValidation.of(plan)) {
       FirstStarts.exempt(nodes, difference.observed())
           .ifPresent(new ExemptNodes(writer, nodes)::write);

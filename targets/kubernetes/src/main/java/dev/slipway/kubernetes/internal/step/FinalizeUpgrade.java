@@ -119,6 +119,7 @@ final class FinalizeUpgrade implements DeploymentStep {
               used -> {
                 notes.write(StateField.FEATURES, Optional.of(FeatureVersion.enabled(used)));
                 recordHold(plan, true, notes);
+                ReleaseVersion.write(rollout.context().writer(), plan, used);
               });
     }
     if (holdsBeforeFinalizing || specified.isEmpty()) {
@@ -139,6 +140,7 @@ final class FinalizeUpgrade implements DeploymentStep {
     }
     notes.write(StateField.FEATURES, next);
     if (!change.raised().isEmpty()) {
+      ReleaseVersion.write(rollout.context().writer(), plan, specified.get());
       tracker.report(
           "upgrade", "the feature versions are raised to " + String.join(", ", change.raised()));
     }
