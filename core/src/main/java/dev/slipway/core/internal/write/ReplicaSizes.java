@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -13,11 +14,13 @@ import java.util.TreeMap;
  *
  * @param byBroker the sizes by the name of the partition, for each broker that has responded
  * @param unread the running brokers that haven't responded
+ * @param free the free space of the brokers that report it
  * @param adding the brokers that get a replica in a running reassignment, by the partition's name
  */
 public record ReplicaSizes(
     Map<Integer, Map<String, Long>> byBroker,
     Set<Integer> unread,
+    Map<Integer, Long> free,
     Map<String, List<Integer>> adding) {
 
   /** Returns the size of all replicas on a broker. */
@@ -50,11 +53,29 @@ public record ReplicaSizes(
     Map<Integer, Long> bytes = new TreeMap<>();
     receivers.forEach(
         (name, brokers) -> {
-          long largest =
-              byBroker.keySet().stream().mapToLong(broker -> size(broker, name)).max().orElse(0);
+          long largest = largest(name);
           brokers.forEach(broker -> bytes.merge(broker, largest - size(broker, name), Long::sum));
         });
     return bytes;
+  }
+
+  /** Returns the sizes after brokers have got these replicas. */
+  public ReplicaSizes after(List<PartitionReplicas> moves) {
+    Map<Integer, Map<String, Long>> sizes = new HashMap<>();
+    byBroker.forEach((broker, own) -> sizes.put(broker, new HashMap<>(own)));
+    Map<Integer, Long> left = new HashMap<>(free);
+    for (PartitionReplicas move : moves) {
+      long largest = largest(move.name());
+      for (int broker : move.brokers()) {
+        left.computeIfPresent(broker, (id, bytes) -> bytes - largest + size(id, move.name()));
+        Optional.ofNullable(sizes.get(broker)).ifPresent(own -> own.put(move.name(), largest));
+      }
+    }
+    return new ReplicaSizes(sizes, unread, left, adding);
+  }
+
+  private long largest(String partition) {
+    return byBroker.keySet().stream().mapToLong(broker -> size(broker, partition)).max().orElse(0);
   }
 
   private long size(int broker, String partition) {

@@ -17,6 +17,7 @@ class ReplicaSizesTest {
               1, Map.of("b-0", 900L),
               2, Map.of("a-0", 30L)),
           Set.of(),
+          Map.of(2, 5_000L),
           Map.of("a-0", List.of(2)));
 
   private static PartitionReplicas on(String topic, Integer... brokers) {
@@ -28,6 +29,14 @@ class ReplicaSizesTest {
     assertThat(sizes.remaining()).isEqualTo(70);
     assertThat(List.of(sizes.held(0), sizes.held(2), sizes.held(7)))
         .containsExactly(1_100L, 30L, 0L);
+  }
+
+  @Test
+  void addsReplicasOfEarlierMoves() {
+    ReplicaSizes later = sizes.after(List.of(on("b", 0, 2)));
+
+    assertThat(List.of(later.held(0), later.held(2))).containsExactly(1_100L, 1_030L);
+    assertThat(later.free()).isEqualTo(Map.of(2, 4_000L));
   }
 
   @Test

@@ -55,6 +55,8 @@ class ReassignmentsTest {
       assertThat(admin.replicaSizes().toReceive(replicas.assignments(), TO_OTHER_BROKER).get(1))
           .isBetween((long) RECORDS * RECORD_BYTES, RECORDS * (RECORD_BYTES + 1_000L));
 
+      assertThat(admin.replicaSizes().free()).containsOnlyKeys(0, 1);
+
       throttle(admin, 1);
       assertThatThrownBy(() -> replicas.place(TO_OTHER_BROKER, Duration.ofMillis(500), left -> {}))
           .hasMessageContaining("still being reassigned");

@@ -121,7 +121,7 @@ class ReassignmentsSimulationTest {
 
     assertThat(target.diff(without).steps())
         .extracting(Step::title)
-        .contains("drain brokers, copying about 2,000 MiB; the free space of broker 2 is unknown");
+        .contains("drain brokers, copying about 2,000 MiB; the capacity of broker 2 is unknown");
   }
 
   @Test
@@ -148,6 +148,20 @@ class ReassignmentsSimulationTest {
         .contains("change settings of topics, copying about 600 MiB");
     target.deploy(larger).close();
     assertThat(replicas("grows")).hasSize(3);
+  }
+
+  @Test
+  void countsAddedReplicasAfterThoseOfRemovedBroker() {
+    target.deploy(four).close();
+    create("leaves", 1, 520, 3, 0, 1);
+    create("grows", 1, 500, 0);
+    ClusterSpec both = three.editTopic("grows", topic -> topic.partitions(1).replicas(3));
+    assertThat(target.diff(both).changes()).noneMatch(change -> change.action() == Action.REFUSE);
+
+    resize("grows", 504);
+    create("stays", 1, 1, 2);
+
+    assertRefused(both, "broker 2 would hold 1,025 MiB");
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -68,13 +69,23 @@ record Reassignments(KafkaRequests kafka) {
             });
     List<Integer> running = TopicReader.ids(kafka.brokers());
     Map<Integer, Map<String, Long>> sizes = new HashMap<>();
+    Map<Integer, Long> free = new HashMap<>();
     kafka
         .dataFolders(running)
         .forEach(
             (broker, response) ->
-                response.value().ifPresent(folders -> sizes.put(broker, byName(folders))));
+                response
+                    .value()
+                    .ifPresent(
+                        folders -> {
+                          sizes.put(broker, byName(folders));
+                          for (LogDirDescription folder : folders.values()) {
+                            usableBytes(folder)
+                                .ifPresent(bytes -> free.merge(broker, bytes, Long::sum));
+                          }
+                        }));
     return new ReplicaSizes(
-        sizes, Set.copyOf(without(running, List.copyOf(sizes.keySet()))), adding);
+        sizes, Set.copyOf(without(running, List.copyOf(sizes.keySet()))), free, adding);
   }
 
   private static Map<String, Long> byName(Map<String, LogDirDescription> folders) {
@@ -85,5 +96,14 @@ record Reassignments(KafkaRequests kafka) {
           .forEach((key, replica) -> sizes.merge(key.toString(), replica.size(), Math::max));
     }
     return sizes;
+  }
+
+  /** Returns the free space, which Kafka and its clients know from 3.3 on. */
+  private static OptionalLong usableBytes(LogDirDescription folder) {
+    try {
+      return folder.usableBytes();
+    } catch (LinkageError olderClients) {
+      return OptionalLong.empty();
+    }
   }
 }

@@ -14,8 +14,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -24,8 +27,9 @@ import java.util.stream.Stream;
  * The volumes of the brokers, for which the bytes of reassignments are counted.
  *
  * @param capacities the size of each volume that is known, by the id of its broker
+ * @param areAsNow false if volumes grow or are replaced before the reassignments
  */
-public record BrokerVolumes(Map<Integer, Long> capacities) {
+public record BrokerVolumes(Map<Integer, Long> capacities, boolean areAsNow) {
 
   /** Returns the bound volumes of a plan's brokers. */
   public static BrokerVolumes of(ClusterPlan plan, List<PersistentVolumeClaim> claims) {
@@ -55,7 +59,7 @@ public record BrokerVolumes(Map<Integer, Long> capacities) {
                     size ->
                         capacities.merge(
                             broker, size.getNumericalAmount().longValue(), Long::sum)));
-    return new BrokerVolumes(capacities);
+    return new BrokerVolumes(capacities, true);
   }
 
   /**
@@ -74,7 +78,7 @@ public record BrokerVolumes(Map<Integer, Long> capacities) {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }
-      return new BrokerVolumes(Map.of());
+      return new BrokerVolumes(Map.of(), true);
     }
   }
 
@@ -82,7 +86,8 @@ public record BrokerVolumes(Map<Integer, Long> capacities) {
   public BrokerVolumes atLeast(Collection<Integer> brokers, long bytes) {
     Map<Integer, Long> grown = new HashMap<>(capacities);
     brokers.forEach(broker -> grown.merge(broker, bytes, Math::max));
-    return new BrokerVolumes(grown);
+    return new BrokerVolumes(
+        grown, areAsNow && grown.entrySet().containsAll(capacities.entrySet()));
   }
 
   /**
@@ -97,15 +102,28 @@ public record BrokerVolumes(Map<Integer, Long> capacities) {
     if (moves.isEmpty()) {
       return Transfer.NONE;
     }
-    ReplicaSizes sizes =
-        admin instanceof ExtendedAdmin own
-            ? own.replicaSizes()
-            : new ReplicaSizes(Map.of(), admin.replicas().racks().keySet(), Map.of());
+    return transfer(sizes(admin, present), present, moves);
+  }
+
+  private Transfer transfer(
+      ReplicaSizes sizes, List<PartitionReplicas> present, List<PartitionReplicas> moves) {
     return new Transfer(sizes, sizes.toReceive(present, moves), capacities);
   }
 
+  /** Reads the sizes. Those of a broker that has replicas and is down are unknown. */
+  private ReplicaSizes sizes(ClusterAdmin admin, List<PartitionReplicas> present) {
+    ReplicaSizes read =
+        admin instanceof ExtendedAdmin own ? own.replicaSizes() : Transfer.NONE.sizes();
+    Set<Integer> unread = new HashSet<>(read.unread());
+    present.forEach(partition -> unread.addAll(partition.brokers()));
+    unread.removeAll(read.byBroker().keySet());
+    return new ReplicaSizes(
+        read.byBroker(), unread, areAsNow ? read.free() : Map.of(), read.adding());
+  }
+
   /**
-   * Reads what is copied when topics get more replicas on the brokers of a plan.
+   * Reads what is copied when topics get more replicas on the brokers of a plan. Before that, these
+   * brokers get the partitions of all others.
    *
    * @param replicas the new number of replicas, by topic
    */
@@ -114,6 +132,13 @@ public record BrokerVolumes(Map<Integer, Long> capacities) {
     Map<Integer, String> racks = new TreeMap<>();
     plan.brokerIds().forEach(broker -> racks.put(broker, running.getOrDefault(broker, "")));
     List<PartitionReplicas> present = admin.replicas().assignments();
-    return transfer(admin, present, ReplicaSpread.copied(present, racks, replicas));
+    List<PartitionReplicas> drain = ReplicaSpread.drained(present, racks, any -> true);
+    Map<String, PartitionReplicas> byName = new LinkedHashMap<>();
+    Stream.concat(present.stream(), drain.stream()).forEach(one -> byName.put(one.name(), one));
+    List<PartitionReplicas> drained = List.copyOf(byName.values());
+    return transfer(
+        sizes(admin, present).after(drain),
+        drained,
+        ReplicaSpread.copied(drained, racks, replicas));
   }
 }

@@ -4,7 +4,6 @@ import dev.slipway.core.internal.finding.Findings;
 import dev.slipway.core.internal.write.ReplicaSizes;
 import dev.slipway.core.problem.FailureCode;
 import dev.slipway.kubernetes.internal.session.NameList;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +22,7 @@ public record Transfer(
     ReplicaSizes sizes, Map<Integer, Long> received, Map<Integer, Long> capacities) {
   /** The transfer of a change that moves no replica. */
   public static final Transfer NONE =
-      new Transfer(new ReplicaSizes(Map.of(), Set.of(), Map.of()), Map.of(), Map.of());
+      new Transfer(new ReplicaSizes(Map.of(), Set.of(), Map.of(), Map.of()), Map.of(), Map.of());
 
   private static final long MEBIBYTE = 1 << 20;
 
@@ -38,9 +37,7 @@ public record Transfer(
         + unchecked().map(text -> "; " + text).orElse("");
   }
 
-  /**
-   * Returns a sentence with the receiving brokers whose free space is unknown, if there are any.
-   */
+  /** Returns a sentence with the receiving brokers whose capacity is unknown, if there are any. */
   public Optional<String> unchecked() {
     Set<Integer> brokers = new TreeSet<>();
     received.forEach(
@@ -52,25 +49,31 @@ public record Transfer(
         });
     return brokers.isEmpty()
         ? Optional.empty()
-        : Optional.of("the free space of " + NameList.of("broker", brokers) + " is unknown");
+        : Optional.of("the capacity of " + NameList.of("broker", brokers) + " is unknown");
   }
 
   /** Returns a finding for each broker that would hold more than its volume has. */
   public List<String> excesses() {
-    List<String> findings = new ArrayList<>();
-    new TreeMap<>(received)
-        .forEach(
-            (broker, bytes) -> {
-              long total = sizes.held(broker) + bytes;
-              capacity(broker)
-                  .filter(capacity -> total > capacity)
-                  .ifPresent(
-                      capacity ->
-                          findings.add(
-                              "broker %s would hold %s, but its volume has %s"
-                                  .formatted(broker, mebibytes(total), mebibytes(capacity))));
-            });
-    return findings;
+    return new TreeMap<>(received)
+        .entrySet().stream().flatMap(one -> excess(one.getKey(), one.getValue()).stream()).toList();
+  }
+
+  private Optional<String> excess(int broker, long bytes) {
+    long total = sizes.held(broker) + bytes;
+    return capacity(broker)
+        .filter(capacity -> total > capacity)
+        .map(
+            capacity ->
+                "broker %s would hold %s, but its volume has %s"
+                    .formatted(broker, mebibytes(total), mebibytes(capacity)))
+        .or(
+            () ->
+                Optional.ofNullable(sizes.free().get(broker))
+                    .filter(free -> bytes > free)
+                    .map(
+                        free ->
+                            "broker %s would receive %s, but its disk has %s free"
+                                .formatted(broker, mebibytes(bytes), mebibytes(free))));
   }
 
   /**
@@ -86,10 +89,11 @@ public record Transfer(
         "first deploy larger volumes or a shorter retention, and then repeat this change");
   }
 
-  /** A broker that holds more than the size of its claim has a volume without that limit. */
+  /** If a broker holds more than the size of its claim, the storage doesn't enforce sizes. */
   private Optional<Long> capacity(int broker) {
-    return Optional.ofNullable(capacities.get(broker))
-        .filter(capacity -> sizes.held(broker) <= capacity);
+    boolean areEnforced =
+        capacities.entrySet().stream().allMatch(one -> sizes.held(one.getKey()) <= one.getValue());
+    return Optional.ofNullable(capacities.get(broker)).filter(capacity -> areEnforced);
   }
 
   private static String mebibytes(long bytes) {

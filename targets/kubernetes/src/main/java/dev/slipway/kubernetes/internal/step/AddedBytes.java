@@ -2,21 +2,29 @@ package dev.slipway.kubernetes.internal.step;
 
 import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.plan.NodeRole;
+import dev.slipway.core.replica.PartitionReplicas;
 import dev.slipway.kubernetes.internal.apply.VolumeMoves;
 import dev.slipway.kubernetes.internal.change.NotCompared;
 import dev.slipway.kubernetes.internal.replica.BrokerVolumes;
 import dev.slipway.kubernetes.internal.replica.Transfer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The bytes that brokers receive when topics get more replicas, in {@link AddReplicas} and in
  * {@link UpdateTopics} together.
  */
 record AddedBytes(Transfer transfer) {
-  private static final String MINIMUM = "min.insync.replicas";
+  /** The settings of brokers for which existing topics get more replicas. */
+  private static final List<String> SETTINGS =
+      Stream.concat(
+              Stream.of("min.insync.replicas", "default.replication.factor"),
+              PartitionReplicas.OF_KAFKA.values().stream())
+          .toList();
 
   static Transfer of(ClusterInspection cluster) {
     return cluster.once(AddedBytes.class, () -> new AddedBytes(read(cluster))).transfer();
@@ -43,7 +51,7 @@ record AddedBytes(Transfer transfer) {
   private static boolean mayGrow(ClusterInspection cluster, ClusterPlan running) {
     ClusterPlan goal = cluster.goal();
     if (goal.brokers().size() > running.brokers().size()
-        || !minimum(goal).equals(minimum(running))) {
+        || !settings(goal).equals(settings(running))) {
       return true;
     }
     Map<String, Integer> before = new HashMap<>();
@@ -60,8 +68,8 @@ record AddedBytes(Transfer transfer) {
             .orElse(false);
   }
 
-  private static Optional<String> minimum(ClusterPlan plan) {
-    return plan.brokers().get(0).config().value(MINIMUM);
+  private static List<Optional<String>> settings(ClusterPlan plan) {
+    return SETTINGS.stream().map(plan.brokers().get(0).config()::value).toList();
   }
 
   /**
@@ -70,7 +78,7 @@ record AddedBytes(Transfer transfer) {
   private static BrokerVolumes plannedVolumes(ClusterInspection cluster) {
     BrokerVolumes kept =
         MoveVolumes.ofBrokers(cluster).isPresent()
-            ? new BrokerVolumes(Map.of())
+            ? new BrokerVolumes(Map.of(), false)
             : cluster.brokerVolumes();
     return cluster.renderedGoal().set(NodeRole.BROKER).stream()
         .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream())

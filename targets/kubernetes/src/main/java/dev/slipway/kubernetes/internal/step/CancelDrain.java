@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Cancels the reassignments of a removal of brokers that is taken back. {@link RemoveThrottle} ends
- * those that can't be canceled yet.
+ * Cancels the reassignments of a removal of brokers that is taken back. {@link EndDrain} ends those
+ * that can't be canceled yet.
  */
 final class CancelDrain implements DeploymentStep {
 

@@ -49,6 +49,7 @@ public final class DeploymentSteps {
           new AwaitMigrationPhase(),
           new UpdateSecurity(),
           new ApplyMonitoring(),
+          new EndDrain(),
           new MoveVolumes(),
           new LabelNewObjects(),
           new AddReplicas(),

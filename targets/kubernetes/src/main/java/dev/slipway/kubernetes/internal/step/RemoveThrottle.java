@@ -6,14 +6,11 @@ import dev.slipway.kubernetes.change.Step.Kind;
 import dev.slipway.kubernetes.internal.change.ChangeItem;
 import dev.slipway.kubernetes.internal.detail.ChangeReason;
 import dev.slipway.kubernetes.internal.detail.ChangeSubject;
-import dev.slipway.kubernetes.internal.replica.DrainMoves;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.state.StateField;
 import java.util.List;
 
-/**
- * Removes the replication throttle that an interrupted call has left, after its drain has ended.
- */
+/** Removes the replication throttle that an interrupted call has left. */
 final class RemoveThrottle implements DeploymentStep {
 
   @Override
@@ -39,13 +36,8 @@ final class RemoveThrottle implements DeploymentStep {
   @Override
   public void run(Rollout rollout) {
     ReplicationThrottle throttle = rollout.throttle();
-    DrainMoves drain = new DrainMoves(rollout.annotations());
-    if (throttle.isRecorded() || drain.areRecorded()) {
-      rollout.withAllBrokers(
-          admin -> {
-            drain.end(admin, rollout.context().tracker());
-            throttle.lift(admin.replicas());
-          });
+    if (throttle.isRecorded()) {
+      rollout.withAllBrokers(admin -> throttle.lift(admin.replicas()));
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.slipway.core.plan.ClusterPlan;
 import dev.slipway.core.probe.ClusterAdmin;
 import dev.slipway.kubernetes.change.Step;
 import dev.slipway.kubernetes.internal.access.KubernetesAccess;
+import dev.slipway.kubernetes.internal.replica.DrainMoves;
 import dev.slipway.kubernetes.internal.replica.ReplicationThrottle;
 import dev.slipway.kubernetes.internal.setting.EarlyChanges;
 
@@ -45,6 +46,7 @@ final class UpdateRunningBrokers implements DeploymentStep {
           .apply(rollout.difference().settings().after(), rollout.plan());
       // The throttle of an interrupted deployment also slows down a broker that catches up.
       if (throttle.perSecond().isEmpty()
+          && !new DrainMoves(throttle.annotations()).areRecorded()
           && admin.whyNotComplete(deployed.brokers().size()).isEmpty()) {
         throttle.lift(admin.replicas());
       }

@@ -16,7 +16,7 @@ class TransferTest {
   /** Returns a transfer to broker 1, which holds 46 MiB. */
   private static Transfer toOne(long bytes, Map<Integer, Long> capacities, Set<Integer> unread) {
     return new Transfer(
-        new ReplicaSizes(Map.of(1, Map.of("a-0", 46 * MIB)), unread, Map.of()),
+        new ReplicaSizes(Map.of(1, Map.of("a-0", 46 * MIB)), unread, Map.of(), Map.of()),
         Map.of(1, bytes),
         capacities);
   }
@@ -46,8 +46,27 @@ class TransferTest {
             transfer -> {
               assertThat(transfer.excesses()).isEmpty();
               assertThat(transfer.describe("topics"))
-                  .isEqualTo("topics, copying about 1 MiB; the free space of broker 1 is unknown");
+                  .isEqualTo("topics, copying about 1 MiB; the capacity of broker 1 is unknown");
             });
+  }
+
+  @Test
+  void trustsNoClaimIfOneBrokerHoldsMoreThanItsOwn() {
+    Transfer toNewBroker =
+        new Transfer(
+            toOne(0, Map.of(), Set.of()).sizes(), Map.of(2, 46 * MIB), Map.of(1, MIB, 2, MIB));
+
+    assertThat(toNewBroker.excesses()).isEmpty();
+    assertThat(toNewBroker.unchecked()).contains("the capacity of broker 2 is unknown");
+  }
+
+  @Test
+  void refusesMoreThanDiskHasFree() {
+    ReplicaSizes sizes = new ReplicaSizes(Map.of(), Set.of(), Map.of(1, MIB), Map.of());
+
+    assertThat(new Transfer(sizes, Map.of(1, MIB), Map.of()).excesses()).isEmpty();
+    assertThat(new Transfer(sizes, Map.of(1, 2 * MIB), Map.of(1, 64 * MIB)).excesses())
+        .containsExactly("broker 1 would receive 2 MiB, but its disk has 1 MiB free");
   }
 
   @Test
