@@ -125,6 +125,9 @@ final class WarmClusters {
 
   /** Returns a new cluster that serves; empty if the run has to start one. */
   Optional<PreparedCluster> take(Session run) {
+    if (lacksAddress(run)) {
+      return Optional.empty();
+    }
     Optional<PreparedCluster> ready = takeWaiting(run);
     if (ready.isPresent()) {
       if (ready.get().takeIfUnused() && admit(run, ready.get().recipe().heapBytes())) {
@@ -138,6 +141,11 @@ final class WarmClusters {
       return Optional.empty();
     }
     return started;
+  }
+
+  /** Checks for a reused cluster that was deleted or has expired. Its run chooses new ports. */
+  private synchronized boolean lacksAddress(Session run) {
+    return !run.terms().reusedName().isEmpty() && address(run).isEmpty();
   }
 
   private synchronized Optional<PreparedCluster> takeWaiting(Session run) {
