@@ -15,7 +15,8 @@ class BuildTest {
     Path project = home.resolve("shop");
     Path module = Files.createDirectories(project.resolve("orders"));
     Files.createFile(project.resolve("settings.gradle.kts"));
-    Path cache = home.resolve(".cache");
+    // The temporary folder may be in a project too.
+    Path cache = home.getRoot().resolve(".cache");
 
     assertThat(Build.isInProject(module, List.of(cache, project.resolve("build/tmp")))).isTrue();
     assertThat(Build.isInProject(module, List.of(cache))).isFalse();
