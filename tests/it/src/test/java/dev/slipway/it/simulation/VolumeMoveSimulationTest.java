@@ -245,9 +245,15 @@ class VolumeMoveSimulationTest {
   void keepsVolumeIfOthersLackSpaceForSingleReplica() {
     target.deploy(before).close();
     createSingleReplica(1);
+    simulation
+        .admin()
+        .createTopics(
+            List.of(
+                new NewTopic("others", Map.of(0, List.of(0, 2)))
+                    .configs(Map.of(KafkaModel.MINIMUM, "1"))));
     simulation.change(
         "records",
-        () -> simulation.kafka.sizes.putAll(Map.of("single", 700L << 20, "audit", 325L << 20)));
+        () -> simulation.kafka.sizes.putAll(Map.of("single", 700L << 20, "others", 325L << 20)));
     ClusterSpec larger =
         cluster(before)
             .kafka(kafka -> kafka.storage(persistent("9Gi", KubernetesModel.FIXED_CLASS)))
