@@ -53,22 +53,24 @@
   </modules>
 
   <properties>
+    <!-- Released programs and the images of Kafka run on Java 17: docs/decisions/0109-versions.md. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <oldest.jdk>${maven.compiler.release}</oldest.jdk>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed instant makes every archive reproducible: the same commit gives the same bytes. -->
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
     <apiguardian.version>1.1.2</apiguardian.version>
-    <fabric8.version>7.9.0</fabric8.version>
-    <immutables.version>2.12.2</immutables.version>
+    <fabric8.version>7.9.1</fabric8.version>
+    <immutables.version>2.12.3</immutables.version>
     <jackson-annotations.version>2.21</jackson-annotations.version>
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <jose4j.version>0.9.7</jose4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <!-- The newest that fits into a ConfigMap. -->
     <jmx-exporter.version>0.20.0</jmx-exporter.version>
     <kafka.version>3.9.2</kafka.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <!-- The oldest versions of Spring that are supported. -->
     <spring-boot.version>3.5.0</spring-boot.version>
     <spring.version>6.2.7</spring.version>
@@ -77,24 +79,24 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- Adapts Kafka's classes to Windows, and reads class files in tests. -->
-    <asm.version>9.9</asm.version>
-    <archunit.version>1.5.0</archunit.version>
+    <asm.version>9.11.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <curator.version>5.9.0</curator.version>
-    <jacoco.version>0.8.14</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <operator-sdk.version>5.5.0</operator-sdk.version>
     <spring-kafka.version>3.3.10</spring-kafka.version>
-    <surefire.version>3.5.4</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
 
-    <error-prone.version>2.42.0</error-prone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <nullaway.version>0.12.12</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <skipChecks>false</skipChecks>
     <maven.test.skip>false</maven.test.skip>
@@ -305,17 +307,17 @@
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.11.4</version>
+        <version>1.17.1</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-28</version>
+        <version>1.6.0-3</version>
       </dependency>
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
+        <version>1.1.10.13</version>
       </dependency>
       <!-- The higher version, if Kafka and ZooKeeper require different ones. -->
       <dependency>
@@ -326,7 +328,7 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.17.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -371,7 +373,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>default-testResources</id>
@@ -401,22 +403,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <executions>
             <execution>
               <id>default-testCompile</id>
@@ -451,7 +453,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>enforce</id>
@@ -463,10 +465,10 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[${oldest.jdk},)</version>
                   </requireJavaVersion>
                   <!-- A misspelled tag would run no test, and the build would succeed. -->
                   <requireProperty>
@@ -498,7 +500,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <skip>${skipChecks}</skip>
             <java>
@@ -521,7 +523,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <!-- PartsTest discovers the tests of each module with this class path. -->
             <execution>
@@ -596,7 +598,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifestEntries>
@@ -608,7 +610,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -692,13 +694,14 @@
 
   <profiles>
     <profile>
-      <!-- Formatting, dependency analysis, Error Prone and NullAway, for main code and tests. The last two make the compiler six times slower. .ci/run activates this profile. -->
+      <!-- Formatting, dependency analysis, Error Prone and NullAway, for main code and tests. The last two make the compiler six times slower. It needs JDK 25. .ci/run activates this profile. -->
       <id>lint</id>
       <properties>
         <phase.formatting>process-sources</phase.formatting>
         <phase.licenses>process-classes</phase.licenses>
         <phase.analysis>verify</phase.analysis>
         <surefire.printSummary>true</surefire.printSummary>
+        <oldest.jdk>25</oldest.jdk>
       </properties>
       <build>
         <pluginManagement>
@@ -709,6 +712,7 @@
               <configuration>
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <!-- InvalidBlockTag refuses the tag @hidden of types. The compiler checks the tags of javadoc, too. -->
                   <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.slipway -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</arg>
@@ -751,8 +755,6 @@
         <jdk>[25,)</jdk>
       </activation>
       <properties>
-        <!-- No version of the formatter runs on both JDK 17 and JDK 25. -->
-        <google-java-format.version>1.30.0</google-java-format.version>
         <!-- Without these options, the JVMs of tests warn of Netty and of native libraries. -->
         <tests.jdk>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jdk>
       </properties>
@@ -1023,7 +1025,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.0</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <id>gradle-metadata</id>

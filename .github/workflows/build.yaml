@@ -17,12 +17,12 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        java: [17]
+        java: [25]
         include:
           - os: ubuntu-latest
             java: 21
           - os: ubuntu-latest
-            java: 25
+            java: 17
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -58,7 +58,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
         with:

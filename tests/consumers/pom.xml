@@ -254,7 +254,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-invoker-plugin</artifactId>
-            <version>3.9.1</version>
+            <version>3.11.0</version>
             <executions>
               <execution>
                 <id>local-repository</id>

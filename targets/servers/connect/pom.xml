@@ -18,7 +18,7 @@
   <properties>
     <automatic.module.name>dev.slipway.connect.server</automatic.module.name>
     <kafka.version>4.3.1</kafka.version>
-    <jetty.version>12.0.41</jetty.version>
+    <jetty.version>12.0.42</jetty.version>
     <bundle.path>META-INF/slipway/connect-server-${kafka.version}</bundle.path>
     <bundle.descriptor>kafka.version=${kafka.version} main.class=dev.slipway.node.ServiceHost file=META-INF/slipway/KafkaConnect.properties</bundle.descriptor>
     <bundle.excludes>error_prone_annotations,jspecify</bundle.excludes>
@@ -51,7 +51,7 @@
       <dependency>
         <groupId>io.github.classgraph</groupId>
         <artifactId>classgraph</artifactId>
-        <version>4.8.200</version>
+        <version>4.8.202</version>
       </dependency>
       <dependency>
         <groupId>io.swagger.core.v3</groupId>

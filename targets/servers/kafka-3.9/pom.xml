@@ -33,7 +33,7 @@
       <dependency>
         <groupId>io.dropwizard.metrics</groupId>
         <artifactId>metrics-core</artifactId>
-        <version>4.1.36</version>
+        <version>4.2.40</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

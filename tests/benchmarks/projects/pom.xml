@@ -14,7 +14,7 @@
           <dependency>
             <groupId>org.junit</groupId>
             <artifactId>junit-bom</artifactId>
-            <version>5.14.4</version>
+            <version>5.14.5</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>

@@ -74,7 +74,7 @@ class ServerBundleTest {
     ServerBundle bundle = TestBundle.get();
 
     assertThat(bundle.versions().kafka()).isEqualTo("3.9.2");
-    assertThat(bundle.versions().zookeeper()).isEqualTo("3.9.6");
+    assertThat(bundle.versions().zookeeper()).isEqualTo("3.9.7");
     assertThat(bundle.mainClass()).isEqualTo("dev.slipway.node.NodeHost");
     assertThat(bundle.classPath()).isNotEmpty().isSorted().allMatch(Files::isRegularFile);
   }
